@@ -21,6 +21,10 @@ validation:
 hooks:
   - github_markdown.py
   - pages.py
+  - search_index.py
+
+extra_css: [assets/layout.css]
+extra_javascript: [assets/query.js]
 
 theme:
   name: material
@@ -41,7 +45,13 @@ theme:
 plugins:
   - search:
       # Also splits code, so that a search for "propose" finds "node.propose(command)".
-      separator: '[\s\-,:;=()\[\]"/]+|\.(?!\d)'
+      separator: '[\s\-,:;=()\[\]"/@?]+|\.(?!\d)|&[lg]t;'
+      # Keeps the stop words, because they are a part of names such as "no-leader".
+      pipeline: [trimmer]
+      # With the default of 1,000, one word of a query in a title outweighs all its words in a text.
+      fields:
+        title: {boost: 3.0}
+        tags: {boost: 3.0}
 
 markdown_extensions:
   - sane_lists

@@ -15,13 +15,20 @@ ROOT = Path(__file__).resolve().parents[2]
 DOCS = ROOT / "docs"
 JAVADOC = ROOT / "target/javadoc"
 
-# The pages outside the manual, by their names on the site.
+# The pages that are outside the manual or have another name, by their names on the site.
 OTHER_PAGES = {
-    "overview.md": ROOT / "README.md",
+    "index.md": ROOT / "README.md",
+    "manual.md": DOCS / "README.md",
     "examples.md": ROOT / "raft-examples/README.md",
     "benchmark.md": ROOT / "raft-examples/benchmark/README.md",
     "vulnerabilities.md": ROOT / ".github/SECURITY.md",
 }
+
+# Bookmarks may name the first page as overview.html, and a section of the manual's contents as one of the first page.
+OVERVIEW = '<!doctype html><script>location.replace("index.html" + location.hash)</script><a href="index.html">Quorate</a>'
+TO_CONTENTS = """<script>
+if (location.hash && !document.getElementById(location.hash.slice(1))) location.replace("manual.html" + location.hash)
+</script>"""
 
 LINK = r"\[(?P<text>[^\]]*)\]\((?P<target>[^)\s]+)\)"
 CODE_OR_LINK = re.compile(r"(?s)```.*?```|`[^`]*`|" + LINK)
@@ -31,17 +38,22 @@ log = logging.getLogger("mkdocs.hooks.pages")
 
 def on_config(config):
     """Makes a tab of each section of the start page that has links in the first column of a table."""
-    tabs = {"Start": ["README.md"]}
+    tabs = {}
     for section in (DOCS / "README.md").read_text("utf-8").split("\n## ")[1:]:
         first_column = " ".join(re.findall(r"(?m)^\|([^|]*)", section))
         for text, target in re.findall(LINK, first_column):
             page = name_on_site((DOCS / target).resolve()) or target
             tabs.setdefault(section.splitlines()[0], []).append({text[0].upper() + text[1:]: page})
+    tabs["Start"].append({"All pages": "manual.md"})
     config.nav = [{title: pages} for title, pages in tabs.items()] + [{"Javadoc": "api/index.html"}]
 
 
 def on_files(files, config):
+    files.remove(files.get_file_from_path("README.md"))
+    files.append(File.generated(config, "overview.html", content=OVERVIEW))
     added = dict(OTHER_PAGES)
+    for name in ("layout.css", "query.js"):
+        added["assets/" + name] = DOCS / "site" / name
     for file in Path(os.environ["MERMAID"]).iterdir():
         added["assets/mermaid/" + file.name] = file
     for file in JAVADOC.rglob("*"):
@@ -58,17 +70,17 @@ def on_page_markdown(markdown, page, **_):
             return link[0]
         return f"[{link['text']}]({target_on_site(page.file, link['text'], link['target'])})"
 
-    if page.file.src_uri.startswith(("design/", "contribute/", "spec/")):
-        page.meta["search"] = {"boost": 0.3}  # The search lists the guides first.
     if re.search(r"```mermaid\nsequenceDiagram[^`]*; ", markdown):
         log.warning("%s has a semicolon in a diagram, where Mermaid ends the statement", page.file.src_uri)
     return CODE_OR_LINK.sub(rewrite, markdown)
 
 
 def on_post_page(html, page, **_):
-    """Loads Mermaid before the theme's script, which would otherwise fetch it from another site."""
+    if page.file.src_uri == "index.md":
+        html = html.replace("</main>", "</main>" + TO_CONTENTS, 1)
     if 'class="mermaid"' not in html:
         return html
+    # Mermaid must load before the theme's script, which would otherwise fetch it from another site.
     script = get_relative_url("assets/mermaid/mermaid.min.js", page.url)
     return html.replace("</main>", f'</main><script src="{script}"></script>', 1)
 
@@ -87,9 +99,12 @@ def target_on_site(source, text, target):
 
 
 def name_on_site(file):
+    for name, page in OTHER_PAGES.items():
+        if page == file:
+            return name
     if file.is_file() and file.is_relative_to(DOCS) and not file.is_relative_to(DOCS / "site"):
         return file.relative_to(DOCS).as_posix()
-    return next((name for name, page in OTHER_PAGES.items() if page == file), None)
+    return None
 
 
 def javadoc_of(file, text):

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// Rewrites each query on its way to the theme's search worker. The theme reads punctuation as operators, so it would
+// drop the name in "NotLeaderException: ...". It also takes each word as a prefix, so "add" would find "addresses" first.
+{
+  const QUERY_MESSAGE = 2;
+  const PACKAGE_OR_PREFIX = /\b(?:java|io\.quorate)(?:\.[a-z]+)*\.|\bquorate\./g;
+  const FILLER = /^(?:a|an|the|i|my|is|are|do|does|how|what|why|to|of|in|on|for|with)$/i;
+
+  const rewrite = query => {
+    const all = query.replace(PACKAGE_OR_PREFIX, " ").match(/\w+(?:\.\d+)*/g) ?? [];
+    const words = all.filter(word => !FILLER.test(word));
+    // A word with a weight must match as a whole. The last word may be unfinished.
+    const prefixes = words.filter((word, i) => word.length > 3 || i === words.length - 1);
+    return [...words.map(word => word + "^4"), ...prefixes].join(" ");
+  };
+
+  const post = Worker.prototype.postMessage;
+  Worker.prototype.postMessage = function (message, ...rest) {
+    post.call(this, message?.type === QUERY_MESSAGE ? {...message, data: rewrite(message.data)} : message, ...rest);
+  };
+}
