@@ -11,6 +11,12 @@ import java.util.function.Function;
  * The serializer of your commands, which converts them to bytes and back. Every server must be able
  * to decode the bytes, and so must every later release of your application that reads the same log.
  *
+ * <pre>{@code
+ * Codec<Command> commands = Codec.serializing(Command::toByteArray, Command::parseFrom);
+ * }</pre>
+ *
+ * <p>Guide: <a href="{@docRoot}/../use/state-machines.html">docs/use/state-machines.md</a>.
+ *
  * <p>If a method throws an exception, the caller of {@link RaftNode#propose} gets a
  * {@link CommandFailedException} that contains it.
  *

@@ -11,6 +11,26 @@ import java.util.Set;
  * A state machine that keeps its state in a database. It uses one transaction for many commands,
  * and the library compacts the log without a copy of the state.
  *
+ * <p>With RocksDB, {@link #apply} adds its changes to a batch, and these methods commit them:
+ *
+ * <pre>{@code
+ * public StatePosition position() throws RocksDBException {
+ *   return StatePosition.fromBytes(db.get(POSITION));
+ * }
+ *
+ * public void endBatch(StatePosition position) throws RocksDBException {
+ *   batch.put(POSITION, position.toBytes());
+ *   db.write(writing, batch);
+ *   batch.clear();
+ * }
+ *
+ * public void sync() throws RocksDBException {
+ *   db.syncWal();
+ * }
+ * }</pre>
+ *
+ * <p>Guide: <a href="{@docRoot}/../use/databases.html">docs/use/databases.md</a>.
+ *
  * <h2>Batches</h2>
  *
  * A batch is any number of calls of {@link #apply}, followed by {@link #endBatch}. Each command

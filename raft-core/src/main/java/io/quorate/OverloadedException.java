@@ -12,7 +12,35 @@ import org.jspecify.annotations.Nullable;
  * full. This is Quorate's backpressure. You can safely retry the request, preferably with a
  * backoff.
  *
- * <p>A follower refuses commands that it could not apply soon, and a {@code RaftClient} then tries
+ * <pre>{@code
+ * if (failure instanceof OverloadedException overloaded) {
+ *   retryIn(overloaded.retryAfter().orElse(backoff));
+ * }
+ * }</pre>
+ *
+ * <p>Guide: <a
+ * href="{@docRoot}/../operate/troubleshooting.html">docs/operate/troubleshooting.md</a>.
+ *
+ * <p>If the exception persists, read the cause in its message. For too many open requests, send
+ * fewer at once, or raise {@link RaftConfig.Builder#maxPendingBytes} or the client's
+ * {@code maxInFlightBytes}. For a slow state machine, reduce the load or make it faster. A longer
+ * {@link RaftConfig.Builder#requestTimeout} lets a server accept a longer burst.
+ *
+ * <h2>A slow state machine</h2>
+ *
+ * A server also refuses requests if its state machine would need longer than the request timeout
+ * for its backlog. It needs some time to notice a backlog, so the first requests of a burst can
+ * still time out. So can some later ones in a lasting overload, in which each group may also change
+ * its leader once.
+ *
+ * <p>A slow server still accepts {@code LOCAL} reads, the requests of operators, and the requests
+ * that renew or release a lock, although these may wait behind the backlog. If the slow server is
+ * not ready, it refuses those requests for locks from remote clients, so that the clients move to a
+ * faster server.
+ *
+ * <h2>Corner cases</h2>
+ *
+ * A follower refuses commands that it could not apply soon, and a {@code RaftClient} then tries
  * another server. A follower also refuses commands once it has waited 5 s for the cluster's
  * decision on a failed command. In both cases, the follower still accepts {@code LOCAL} reads and
  * readers of the change feed, but a read times out as long as the state machine cannot continue.
@@ -20,24 +48,17 @@ import org.jspecify.annotations.Nullable;
  * <p>A server that replays its log or restores a snapshot accepts requests until it sees that they
  * would time out.
  *
- * <p>A server also refuses requests if its state machine would need longer than the request timeout
- * for its backlog. A server needs at least a fifth of the timeout to notice a backlog, so the first
- * requests of a burst can still time out. So can some later ones in a lasting overload, in which
- * each group may also change its leader once. Beside hundreds of busy groups, a backlog has only a
- * few entries. It then comes and goes with the group's turns, and the other servers count as faster
- * only if they are more than three turns ahead.
- *
- * <p>A slow server still accepts {@code LOCAL} reads, the requests of operators, and the requests
- * that renew or release a lock, although these may wait behind the backlog. If the slow server is
- * not ready, it refuses those requests for locks from remote clients, so that the clients move to a
- * faster server.
- *
  * <p>A server that has been restoring a snapshot for longer than {@code requestTimeout} refuses
- * requests in the same way, and so can a server with a long replay after its start. It does not
+ * requests like a slow server, and so can a server with a long replay after its start. It does not
  * report {@code backlog} in these two cases.
  *
  * <p>A follower learns from the leader how far the other servers are. If a transport of your own
  * does not support extensions, the follower cannot ask, and so stays ready however slow it is.
+ *
+ * @implNote A server needs at least a fifth of the request timeout to notice a backlog. Beside
+ *     hundreds of busy groups, a backlog has only a few entries. It then comes and goes with the
+ *     group's turns, and the other servers count as faster only if they are more than three turns
+ *     ahead.
  */
 public final class OverloadedException extends RaftException {
   private static final long serialVersionUID = 1;

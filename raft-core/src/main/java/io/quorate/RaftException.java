@@ -7,28 +7,45 @@ import org.jspecify.annotations.Nullable;
 /**
  * The failure of a request. {@link #mayHaveApplied} tells whether you can safely retry the command.
  *
- * <p>A request can also fail with an {@code OutOfMemoryError}. A process that continues after one
- * is not reliable. Its effect depends on where it is thrown:
+ * <pre>{@code
+ * try {
+ *   client.propose(5L).join();
+ * } catch (CompletionException e) {
+ *   if (e.getCause() instanceof RaftException failure && !failure.mayHaveApplied()) {
+ *     System.out.println("Nothing has changed: " + failure.getMessage());
+ *   } else {
+ *     throw e; // The command may still take effect.
+ *   }
+ * }
+ * }</pre>
+ *
+ * <p>Guide: <a
+ * href="{@docRoot}/../operate/troubleshooting.html">docs/operate/troubleshooting.md</a>.
+ *
+ * <h2>Whether to propose a command again</h2>
  *
  * <ul>
- *   <li>While a command or a read is under way: Its future completes once there is memory again,
- *       but possibly only at its timeout. If {@code propose} throws the error, or its future fails
- *       with the error, the command may or may not take effect.
- *   <li>While a command is encoded or validated: The future fails with a
- *       {@code CommandFailedException} whose cause is the error. You can propose that command
- *       again.
- *   <li>In a client's {@code propose} or {@code query}: The call throws the error, or blocks until
- *       there is memory.
- *   <li>While a connection or a client's session is opened: A later request or message opens it
- *       again. By default, that can take about 12 s for each IP address of the called server, so
- *       requests may time out first.
- *   <li>While a server learns the address of a member: The server may need a restart to reach that
- *       member.
- *   <li>In {@code close()}, a backup or a callback of a future: That work may never finish.
- *   <li>While the JVM initializes a class: The class stays unusable, which can break anything.
- *   <li>On Netty's thread {@code globalEventExecutor}: Each later {@code close()} in the process
- *       can take 10 s and log a warning.
+ *   <li>{@link OutcomeUnknownException}: The command may or may not take effect. Propose it again
+ *       only if it is idempotent or has a {@linkplain RaftNode#proposeOnce key}, and not if it
+ *       {@linkplain OutcomeUnknownException#isHandled was handled}.
+ *   <li>{@link CommandFailedException}: Your codec or state machine has refused the command, so a
+ *       retry is useless.
+ *   <li>{@link NotLeaderException}, {@link UnavailableException}, {@link OverloadedException},
+ *       {@link NodeStoppedException} and {@link LeadershipEndedException}: The command was not
+ *       applied and never will be, so a retry is safe.
  * </ul>
+ *
+ * <h2>Other requests</h2>
+ *
+ * A read can also fail with a {@link ReadTimeoutException}, and a reader of the change feed with a
+ * {@link CompactedException}. The requests of operators can fail with a
+ * {@link MembershipChangeException}, a {@link TransferFailedException} or a
+ * {@link SnapshotFailedException}.
+ *
+ * <h2>Corner cases</h2>
+ *
+ * A request can also fail with an {@code OutOfMemoryError}, after which a command may or may not
+ * take effect. See <a href="{@docRoot}/../operate/deployment.html">docs/operate/deployment.md</a>.
  */
 public abstract sealed class RaftException extends RuntimeException
     permits NotLeaderException,

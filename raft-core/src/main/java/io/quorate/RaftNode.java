@@ -60,6 +60,8 @@ import org.jspecify.annotations.Nullable;
  * node.read(counter::value).thenAccept(System.out::println);
  * }</pre>
  *
+ * <p>Guide: <a href="{@docRoot}/../tutorial.html">docs/tutorial.md</a>.
+ *
  * <h2>Futures</h2>
  *
  * Every future completes exactly once. If a proposal fails, {@link RaftException#mayHaveApplied}
@@ -430,9 +432,8 @@ public interface RaftNode<C, R> extends AutoCloseable {
   RaftMetrics metrics();
 
   /**
-   * Returns whether this server works, and what an operator should do. The first call after a start
-   * lets the server check whether it is {@linkplain Health#ready up to date}, so call this method
-   * regularly.
+   * Returns whether this server works, and what an operator should do. After a start, the server
+   * finds out by itself whether it is {@linkplain Health#ready ready}.
    */
   Health health();
 

@@ -36,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  * RaftNode<Put, String> map = server.node(2, new KeyValues(), puts).start();
  * }</pre>
  *
+ * <p>Guide: <a href="{@docRoot}/../use/groups.html">docs/use/groups.md</a>.
+ *
  * <p>Each group replicates one state machine, and has a group id. The group has its own members
  * among the servers, its own leader and its own log. Use the same group id on all of its members.
  * An idle group becomes quiescent and sends no messages.
@@ -50,9 +52,11 @@ import org.jspecify.annotations.Nullable;
  * snapshots, and up to {@value #CALLBACK_THREADS} call listeners and complete change feeds and
  * operators' requests. If all threads of one kind are blocked, that work waits in all groups.
  *
- * <p>A server coalesces commits for a second when at least 16 of its groups write entries within
- * the same 20 ms. In a group on which no request waits, a follower then learns of commits together
- * with the next entries. You can notice these delays:
+ * <h2>Commit coalescing</h2>
+ *
+ * A server coalesces commits while many of its groups write entries at the same time. In a group on
+ * which no request waits, a follower then learns of commits together with the next entries. You can
+ * notice these delays:
  *
  * <ul>
  *   <li>A {@code LOCAL} read on a healthy follower can miss the commands of the last 50 ms instead
@@ -69,6 +73,9 @@ import org.jspecify.annotations.Nullable;
  * one round trip. If that message is lost, the delay ends within 2 s. A {@code heartbeatInterval}
  * below 100 ms shortens these delays in proportion, and a server that is short of CPU time can
  * exceed them.
+ *
+ * @implNote A server coalesces commits for a second when at least 16 of its groups write entries
+ *     within the same 20 ms.
  */
 public final class RaftServer implements AutoCloseable {
   private static final int STATE_MACHINE_THREADS = 6;

@@ -11,6 +11,18 @@ import org.jspecify.annotations.Nullable;
  * The state that your application replicates. Each server has its own replica, and applies the same
  * commands to it in the same order.
  *
+ * <pre>{@code
+ * class Counter implements StateMachine<Long, Long> {
+ *   private long value;
+ *
+ *   public Long apply(Entry<Long> entry) {
+ *     return value += entry.command();
+ *   }
+ * }
+ * }</pre>
+ *
+ * <p>Guide: <a href="{@docRoot}/../use/state-machines.html">docs/use/state-machines.md</a>.
+ *
  * <h2>Determinism</h2>
  *
  * The result of {@link #apply} and the new state must follow from the old state and the command

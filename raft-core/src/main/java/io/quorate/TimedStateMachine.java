@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
+ * <p>Guide: <a href="{@docRoot}/../use/timers.html">docs/use/timers.md</a>.
+ *
  * <p>All servers call {@link #onTime} at the same place in the log: before the first entry whose
  * {@linkplain Entry#time time} has reached the deadline. So no command sees what has expired. If no
  * command comes, the leader appends an empty entry. A timer is never early, but without a leader it
@@ -28,7 +30,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A state on disk must also be a {@link DurableStateMachine}. {@link #onTime} is then a part of
  * a batch.
  *
- * <p>A {@code DurableStateMachine} gets {@code onTime} until nothing is due, because it may get the
+ * <h2>Corner cases</h2>
+ *
+ * A {@code DurableStateMachine} gets {@code onTime} until nothing is due, because it may get the
  * same entry again after a restart. A state in memory gets no further call once its deadline stays,
  * or an existing log would lead to another state.
  *

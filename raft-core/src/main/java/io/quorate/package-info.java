@@ -43,6 +43,8 @@
  * <p>As long as a quorum, which is a majority of the voters, is running, the state is available and
  * no acknowledged command is lost.
  *
+ * <p>Guide: <a href="{@docRoot}/../tutorial.html">docs/tutorial.md</a>.
+ *
  * <h2>Where to read on</h2>
  *
  * <ol>

@@ -27,7 +27,11 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.WriteBatchWithIndex;
+import org.rocksdb.WriteOptions;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
 
 /**
  * The variables and the application's classes that the examples in the Javadoc assume. Each example
@@ -104,6 +108,21 @@ abstract class ForStateDirectory extends ExampleContext implements DurableStateM
   RocksDB db;
 
   abstract RocksDB openRocksDb(Path directory) throws IOException;
+}
+
+abstract class ForDurableStateMachine implements DurableStateMachine<Long, Long> {
+  static byte[] POSITION;
+
+  RocksDB db;
+  WriteBatchWithIndex batch;
+  WriteOptions writing;
+}
+
+abstract class ForOverloadedException {
+  Throwable failure;
+  Duration backoff;
+
+  abstract void retryIn(Duration delay);
 }
 
 abstract class ForTimedStateMachine implements TimedStateMachine<Long, Long> {

@@ -37,6 +37,8 @@ import org.jspecify.annotations.Nullable;
  * Rehearsal.of(Path.of("copy-of-data")).run(old, Release.ofThisJvm()).requireSame();
  * }</pre>
  *
+ * <p>Guide: <a href="{@docRoot}/../operate/rehearsal.html">docs/operate/rehearsal.md</a>.
+ *
  * <p>The rehearsal compares the result and the {@linkplain StateMachine#digest digest} after each
  * command. It samples a slow digest, and compares snapshots if there is none. It also lets each
  * release restore the snapshots of both, and continue from there. The old release must decode each
@@ -44,8 +46,6 @@ import org.jspecify.annotations.Nullable;
  * finally runs in two JVMs with that version. The rehearsal neither changes nor locks the data.
  * Each JVM needs memory for four copies of the state, and the temporary directory needs space for
  * eight snapshots.
- *
- * <p>Guide: {@code docs/operate/upgrades.md}.
  */
 public final class Rehearsal {
   private static final int DEFAULT_CHECKPOINTS = 8;

@@ -9,12 +9,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 class LinksTest {
   private static final Pattern QUOTED_HEADING =
       Pattern.compile("\\\\\"([^\"]+)\\\\\" in docs/\\S+\\.md");
+  private static final Pattern GUIDE = Pattern.compile("\\{@docRoot}/\\.\\./([^\"]+)");
 
   @Test
   @DisplayName("every link within the repository leads to a file, and its anchor to a heading")
@@ -35,6 +37,16 @@ class LinksTest {
     assertThat(checked).isPositive();
   }
 
+  @Test
+  @DisplayName("every link from the Javadoc to the manual leads to a page")
+  void guides() {
+    Page start = Page.named("docs/README.md");
+
+    assertThat(mainSources().flatMap(source -> Page.groups(GUIDE, source).stream()))
+        .isNotEmpty()
+        .allMatch(link -> link.contains(".html") && resolves(start, link.replace(".html", ".md")));
+  }
+
   private static boolean resolves(Page page, String link) {
     String[] parts = link.split("#", 2);
     Path target =
@@ -49,9 +61,7 @@ class LinksTest {
   @Test
   @DisplayName("the manual has every section that a message tells an operator to follow")
   void quotedHeadings() {
-    List<String> quoted = Repository.files(".java").stream()
-        .filter(file -> file.toUri().getPath().contains("/src/main/"))
-        .map(Repository::read)
+    List<String> quoted = mainSources()
         .filter(source -> source.contains("docs/"))
         .map(source -> source.replaceAll("\"\\s+\\+ \"", ""))
         .flatMap(source -> Page.groups(QUOTED_HEADING, source).stream())
@@ -66,5 +76,11 @@ class LinksTest {
                 heading.toLowerCase(Locale.ROOT).contains(quote.toLowerCase(Locale.ROOT))))
         .as("sections that docs/operate/recovery.md lacks")
         .isEmpty();
+  }
+
+  private static Stream<String> mainSources() {
+    return Repository.files(".java").stream()
+        .filter(file -> file.toUri().getPath().contains("/src/main/"))
+        .map(Repository::read);
   }
 }

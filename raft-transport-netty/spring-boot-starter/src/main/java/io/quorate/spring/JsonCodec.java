@@ -7,8 +7,23 @@ import org.springframework.core.ResolvableType;
 
 /**
  * The starter's default codec, also for remote clients and tests. It writes the fields of an object
- * as JSON, and the simple class name as {@code @type} where the declared type is sealed. The
- * annotations of Jackson 2 apply, except those that omit or format a value, such as
+ * as JSON, and the simple class name as {@code @type} where the declared type is sealed.
+ *
+ * <pre>{@code
+ * record Sell(String item, int count) {}
+ *
+ * Codec<Sell> commands = JsonCodec.of(Sell.class);
+ * RaftClient<Sell, Boolean> shop =
+ *     RaftClient.builder("shop", commands, JsonCodec.of(Boolean.class))
+ *         .servers("10.0.0.1:7100")
+ *         .build();
+ * }</pre>
+ *
+ * <p>Guide: <a href="{@docRoot}/../use/json.html">docs/use/json.md</a>.
+ *
+ * <h2>What is stored</h2>
+ *
+ * The annotations of Jackson 2 apply, except those that omit or format a value, such as
  * {@code @JsonIgnore}. A {@code transient} field is not stored. A class of your own needs a
  * {@code @JsonValue} to be the key of a map.
  *
@@ -16,10 +31,12 @@ import org.springframework.core.ResolvableType;
  * {@code spring.jackson.*}, nor on the version of Spring Boot. A missing field is null or 0. An
  * unknown field is ignored if it is null, 0, false or empty, so in a new field these values must
  * mean "as before". Any other unknown field is an error, because a server that ignored it would
- * apply another command. See {@link OmitIfUnused}, and {@code docs/use/json.md} for all rules.
+ * apply another command. See {@link OmitIfUnused}.
  *
- * <p>{@code encode} throws an {@link IllegalArgumentException} for two kinds of values, at any
- * depth, because their data would be lost:
+ * <h2>Values that the codec refuses</h2>
+ *
+ * {@code encode} throws an {@link IllegalArgumentException} for two kinds of values, at any depth,
+ * because their data would be lost:
  *
  * <ul>
  *   <li>An object whose class has {@code transient} fields beside a {@code writeObject}, such as a
@@ -43,7 +60,9 @@ import org.springframework.core.ResolvableType;
  * idempotency key get an {@code OutcomeUnknownException} whose {@code isHandled()} is true. The
  * server logs the cause after "a result could not be encoded".
  *
- * <p>The codec ignores {@code @JsonIgnore}, {@code @JsonIgnoreProperties}, {@code @JsonIgnoreType},
+ * <h2>Annotations that the codec ignores</h2>
+ *
+ * The codec ignores {@code @JsonIgnore}, {@code @JsonIgnoreProperties}, {@code @JsonIgnoreType},
  * {@code @JsonInclude}, {@code @JsonIncludeProperties} and {@code @JsonFormat}, because a class
  * often has them only for HTTP. It also ignores a {@code @JsonProperty} whose {@code access} is
  * {@code READ_ONLY} or {@code WRITE_ONLY}, including the name that it gives. Avoid Jackson's

@@ -18,13 +18,34 @@ import org.springframework.core.ResolvableType;
  * {@link JsonCodec}. Commands wait while the state is encoded, so this fits a state of some
  * megabytes.
  *
- * <p>JSON keeps neither the identity of objects nor comparators. So never change an object that
- * occurs twice in the state (see {@link JsonSharing}), and sort collections by their natural order.
- * A restore creates the declared types, so declare a {@code TreeSet} as such, and no value as
- * {@code Object}. A snapshot fails, and names the field, if a restore would give another state. The
- * server then keeps its log. The rules are in {@code docs/use/json.md}.
+ * <pre>{@code
+ * @Component
+ * class Visits extends JsonStateMachine<Visits.State, String, Long> {
+ *   record State(TreeMap<String, Long> counts) {}
  *
- * <p>A snapshot fails in these cases:
+ *   Visits() {
+ *     super(new State(new TreeMap<>()));
+ *   }
+ *
+ *   public Long apply(Entry<String> page) {
+ *     return state().counts().merge(page.command(), 1L, Long::sum);
+ *   }
+ * }
+ * }</pre>
+ *
+ * <p>Guide: <a href="{@docRoot}/../use/json.html">docs/use/json.md</a>.
+ *
+ * <h2>Rules for the state</h2>
+ *
+ * JSON keeps neither the identity of objects nor comparators. So never change an object that occurs
+ * twice in the state (see {@link JsonSharing}), and sort collections by their natural order. A
+ * restore creates the declared types, so declare a {@code TreeSet} as such, and no value as
+ * {@code Object}. A snapshot fails, and names the field, if a restore would give another state. The
+ * server then keeps its log.
+ *
+ * <h2>States that a snapshot refuses</h2>
+ *
+ * A snapshot fails in these cases:
  *
  * <ul>
  *   <li>The state has a collection that behaves unlike its declared type: a {@code TreeSet} or an
@@ -46,8 +67,10 @@ import org.springframework.core.ResolvableType;
  *       supported type, or make the field {@code transient}.
  * </ul>
  *
- * <p>The JDK's plain and unmodifiable collections are accepted. So is Kotlin's {@code ArrayDeque},
- * but with the digest use {@code java.util.ArrayDeque} instead. The check does not notice these
+ * <h2>Corner cases</h2>
+ *
+ * The JDK's plain and unmodifiable collections are accepted. So is Kotlin's {@code ArrayDeque}, but
+ * with the digest use {@code java.util.ArrayDeque} instead. The check does not notice these
  * differences:
  *
  * <ul>
@@ -74,13 +97,13 @@ import org.springframework.core.ResolvableType;
  * some of the commands. The two test tools do not check at all if your class overrides
  * {@code snapshot}.
  *
- * <p>A restore of more than 1 MiB drops the old state first, and reads the JSON as a stream. Taking
- * a snapshot needs several times the heap of the state, because the server keeps the JSON and reads
- * it back.
+ * <p>Taking a snapshot needs several times the heap of the state, because the server keeps the JSON
+ * and reads it back.
  *
  * @param <S> type of the state
  * @param <C> type of the commands
  * @param <R> type of the results
+ * @implNote A restore of more than 1 MiB drops the old state first, and reads the JSON as a stream.
  */
 public abstract class JsonStateMachine<S, C, R> implements StateMachine<C, R> {
   /** Size of a snapshot from which a restore first drops the old state. */

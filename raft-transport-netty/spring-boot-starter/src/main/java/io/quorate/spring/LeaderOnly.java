@@ -16,6 +16,8 @@ import java.lang.annotation.Target;
  * void sendReport() { ... }
  * }</pre>
  *
+ * <p>Guide: <a href="{@docRoot}/../use/spring-boot.html">docs/use/spring-boot.md</a>.
+ *
  * <p>The leader is that of the application's node. If the application has no node or several, it is
  * that of the group of the structures.
  *
@@ -40,10 +42,12 @@ import java.lang.annotation.Target;
  * neither it nor its class may be final, and calls from within the bean are not checked. A method
  * that Spring calls without the proxy, such as one with {@code @PostConstruct}, is refused.
  *
- * <p>A new job with a fixed rate or delay runs as soon as there is a leader and its initial delay
- * has passed. A process that has just started waits for that delay, but for five minutes at most.
- * After a run that was made up, the following period counts from that run. A new cron job runs at
- * its next time.
+ * <h2>Corner cases</h2>
+ *
+ * A new job with a fixed rate or delay runs as soon as there is a leader and its initial delay has
+ * passed. A process that has just started waits for that delay, but for five minutes at most. After
+ * a run that was made up, the following period counts from that run. A new cron job runs at its
+ * next time.
  *
  * <p>The map {@code quorate.scheduled} has the records, under the names of the bean and the method.
  * A job with another name is a new job.

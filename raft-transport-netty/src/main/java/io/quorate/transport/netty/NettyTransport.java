@@ -44,6 +44,10 @@ import org.jspecify.annotations.Nullable;
  *     .build();
  * }</pre>
  *
+ * <p>Guide: <a href="{@docRoot}/../operate/deployment.html">docs/operate/deployment.md</a>.
+ *
+ * <p>Safe for use by any thread.
+ *
  * <h2>Connections</h2>
  *
  * This server opens a connection to each peer and only sends on it. The messages of a peer arrive
@@ -79,17 +83,17 @@ import org.jspecify.annotations.Nullable;
  *
  * Without {@link NettyTransportBuilder#tls} nothing is encrypted, and the network must be trusted.
  *
- * <p>After an application has closed its transports, Quorate must not keep its class loader alive.
- * Two features would keep the loader of a Netty that is not on the JVM's own class path alive.
- * Quorate therefore uses NIO instead of epoll before Netty 4.1.100, and switches off Netty 4.2's
- * own flight recorder events if it is the first to use that Netty.
- * {@code -Dio.netty.jfr.enabled=true} keeps them.
+ * <h2>Class loaders</h2>
+ *
+ * After an application has closed its transports, Quorate must not keep its class loader alive. Two
+ * features would keep the loader of a Netty that is not on the JVM's own class path alive. Quorate
+ * therefore uses NIO instead of epoll before Netty 4.1.100, and switches off Netty 4.2's own flight
+ * recorder events if it is the first to use that Netty. {@code -Dio.netty.jfr.enabled=true} keeps
+ * them.
  *
  * <p>JDK 17 remembers the record class that it has linked last. So the loader of an application can
  * stay until other code, such as the next deployment, uses a new record class. These loaders do not
  * accumulate.
- *
- * <p>Safe for use by any thread.
  */
 public final class NettyTransport implements Transport {
   /** Space in a frame for everything except the commands of the entries. */

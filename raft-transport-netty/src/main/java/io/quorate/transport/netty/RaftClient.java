@@ -85,7 +85,9 @@ import org.jspecify.annotations.Nullable;
  * client.query(VALUE).thenAccept(System.out::println);
  * }</pre>
  *
- * <p>The servers must allow clients; see {@code RaftNode.Builder.clients}.
+ * <p>Guide: <a href="{@docRoot}/../use/clients.html">docs/use/clients.md</a>.
+ *
+ * <p>The servers must allow clients; see {@link io.quorate.RaftNode.Builder#clients}.
  *
  * <h2>Exactly once</h2>
  *

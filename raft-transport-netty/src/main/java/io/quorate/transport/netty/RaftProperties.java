@@ -12,7 +12,9 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * The settings of a server from properties. {@code docs/operate/configuration.md} lists the names.
+ * The settings of a server from properties. <a
+ * href="{@docRoot}/../operate/configuration.html">docs/operate/configuration.md</a> lists the
+ * names.
  *
  * <pre>{@code
  * id = n1
