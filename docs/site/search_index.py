@@ -19,6 +19,9 @@ BOOSTS = {
     ("CHANGELOG", "operate/early-previews"): 0.2,
 }
 
+# The prefixes of the settings as properties, by the anchors of their sections.
+PREFIXES = {"snapshotpolicybuilder": "snapshots.", "nettytransportbuilder": "transport.", "tls": "transport.tls."}
+
 TABLE_OF_NAMES = re.compile(r"(?s)<tr>\s*<th>(setting|property|meter|symptom)</th>\s*<th>(?:default|type|where to look)</th>.*?</table>")
 ROW = re.compile(r"(?s)<tr>(\s*<td>(.*?)</td>(.*?)</tr>)")
 DESCRIPTION = re.compile(r'(?s)<section class="(?:class|package)-description".*?(<div class="block">.*?)</section>')
@@ -35,7 +38,9 @@ def on_pre_build(**_):
 def on_page_content(html, page, **_):
     """Makes a result of each setting, meter and symptom, which would otherwise be lost in a long section."""
 
-    def with_anchor(row, kind):
+    def with_anchor(row, table):
+        kind = table[1]
+        section = html[: table.start()].rpartition('<h2 id="')[2].partition('"')[0]
         name = plain(row[2])
         anchor = kind + "-" + re.sub(r"\W+", "-", name).strip("-")
         while f"{page.url}#{anchor}" in rows:
@@ -44,11 +49,12 @@ def on_page_content(html, page, **_):
         rows[location] = entry(location, name, row[3])
         # This is the spelling of Prometheus or of Spring.
         spelling = name.replace(".", "_") if kind == "meter" else re.sub(r"(?<=[a-z])(?=[A-Z])", "-", name).lower()
+        spelling = PREFIXES.get(section, "") + spelling
         if spelling.lower() != name.lower():
             rows[location]["tags"] = [spelling]
         return f'<tr id="{anchor}">{row[1]}'
 
-    return TABLE_OF_NAMES.sub(lambda table: ROW.sub(lambda row: with_anchor(row, table[1]), table[0]), html)
+    return TABLE_OF_NAMES.sub(lambda table: ROW.sub(lambda row: with_anchor(row, table), table[0]), html)
 
 
 @event_priority(-100)  # The theme must have written the index.
@@ -65,7 +71,7 @@ def on_post_build(config):
     for each in index["docs"]:
         each["boost"] = next((boost for pages, boost in BOOSTS.items() if each["location"].startswith(pages)), 1)
         if "#" not in each["location"]:
-            each["boost"] *= 0.7  # The theme counts the top of a page 2.5 times or more.
+            each["boost"] *= 0.6  # The theme counts the top of a page 2.5 times or more.
         alert = "Quorate" + each["location"].removeprefix("operate/troubleshooting.html#").title().replace("-", "")
         if alert in alerts:
             each["tags"] = [alert]
