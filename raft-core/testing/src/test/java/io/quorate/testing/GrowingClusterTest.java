@@ -126,6 +126,30 @@ class GrowingClusterTest {
 
   @Test
   @DisplayName(
+      "a removed server that has taken a snapshot needs nobody to know that after a restart")
+  void removedServerRestartsAlone() {
+    RaftConfig config = RaftConfig.builder()
+        .snapshots(SnapshotPolicy.builder().trailingEntries(0).build())
+        .build();
+    try (var cluster = TestCluster.start(3, 9, config, Counter::new, Codec.int64())) {
+      add(cluster, 5);
+      NodeId old = cluster.leader();
+      cluster.change(change -> change.remove(old));
+      cluster.runUntil(() -> cluster.node(old).status().removed());
+      cluster.await(cluster.node(old).snapshot());
+      cluster.advance(Duration.ofSeconds(1));
+      assertThat(cluster.node(old).status().firstIndex()).isGreaterThan(5);
+
+      cluster.isolate(old);
+      cluster.crash(old);
+      cluster.restart(old);
+      cluster.advance(Duration.ofSeconds(5));
+      assertThat(cluster.node(old).status().removed()).isTrue();
+    }
+  }
+
+  @Test
+  @DisplayName(
       "if a new server never answers, the change fails and the configuration stays the same")
   void newServerNeverAnswers() {
     try (TestCluster<Long, Long, Counter> cluster = start(3, 9)) {

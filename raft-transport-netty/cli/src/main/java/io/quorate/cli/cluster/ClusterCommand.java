@@ -20,6 +20,7 @@ import io.quorate.transport.netty.overview.ListedIdentities;
 import io.quorate.transport.netty.overview.Overview;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -62,8 +63,9 @@ public abstract class ClusterCommand implements Callable<Integer> {
   @Option(
       names = "--identity",
       paramLabel = "HEX",
-      description = "Identity of the chosen group, as status shows it. Other servers are refused."
-          + " Default: the environment variable QUORATE_IDENTITY.")
+      description =
+          "Identity of the chosen or first group, as status shows it. Other servers are refused."
+              + " Default: the environment variable QUORATE_IDENTITY.")
   private @Nullable String identity;
 
   @Option(
@@ -251,8 +253,8 @@ public abstract class ClusterCommand implements Callable<Integer> {
   private GroupId groupWith(String named, @Nullable Tls tls) {
     try (var client = (tls == null ? builder() : builder().tls(tls)).build()) {
       return Waits.join(client.compareGivenServers())
-          .groupWith(UserInput.strip(named))
-          .orElse(GroupId.FIRST);
+          .ofGivenServers()
+          .getOrDefault(UserInput.strip(named).toLowerCase(Locale.ROOT), GroupId.FIRST);
     }
   }
 

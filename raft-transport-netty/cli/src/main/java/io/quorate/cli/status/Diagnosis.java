@@ -30,7 +30,7 @@ public final class Diagnosis {
 
   /** The advice if TLS fails between the tool and a server. */
   public static final String CERTIFICATE =
-      "It runs. Compare its certificate and its ca.crt with those of this command, and restart no server before they fit.";
+      "Its port is open, but TLS fails. If that lasts, compare its certificate and its ca.crt with those of this command, and restart no server before they fit.";
 
   private static final String NO_ANSWER = "no-answer";
 
@@ -126,14 +126,9 @@ public final class Diagnosis {
                   : server
                       + " runs. Check the network between it and the leader, and its address.");
     } else if (Silence.of(silence) == Silence.PAUSED) {
-      return advise(
-          finding,
-          finding
-              .advice()
-              .replace(LegacyPhrases.START_SERVER, PAUSED)
-              .replace(LegacyPhrases.CHECK_SERVER, PAUSED));
+      return adviseOnServer(finding, PAUSED);
     } else if (Silence.of(silence) == Silence.CERTIFICATE) {
-      return advise(finding, CERTIFICATE);
+      return adviseOnServer(finding, CERTIFICATE);
     } else if (silence == null
         && statusOf(server).isEmpty()
         && best.configuration().isMember(server)) {
@@ -215,6 +210,16 @@ public final class Diagnosis {
 
   private Optional<RaftStatus> statusOf(NodeId server) {
     return statuses.stream().filter(status -> status.self().equals(server)).findFirst();
+  }
+
+  /** Replaces the leader's advice about a silent server, and keeps its warning about the others. */
+  private static Optional<Finding> adviseOnServer(Finding finding, String advice) {
+    return advise(
+        finding,
+        finding
+            .advice()
+            .replace(LegacyPhrases.START_SERVER, advice)
+            .replace(LegacyPhrases.CHECK_SERVER, advice));
   }
 
   private static Optional<Finding> advise(Finding finding, String advice) {

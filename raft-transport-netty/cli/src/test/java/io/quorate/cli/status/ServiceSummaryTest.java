@@ -231,8 +231,9 @@ class ServiceSummaryTest {
     b.answers = false;
     var silent = Map.of(b.id, "b:1: no known authority has issued the certificate");
     assertThat(adviceOn("no-answer", silent)).contains("restart no server");
-    a.report("no-answer", b);
-    assertThat(adviceOn("no-answer", silent)).contains("restart no server");
+    a.findings.add(
+        new Finding("no-answer", b.id, "It is so.", LegacyPhrases.CHECK_SERVER + " No spare."));
+    assertThat(adviceOn("no-answer", silent)).contains("restart no server", "No spare.");
   }
 
   @Test

@@ -182,7 +182,7 @@ final class Handshake {
 
   /** Returns why a server refuses a handshake about a group that it does not have. */
   static RefusedException groupMissing(NodeId self, long group) {
-    String note = group == 0 ? ", for which each server asks until its groups have started" : "";
+    String note = group == 0 ? " (a server also asks for it before its own groups start)" : "";
     return new RefusedException(
         RefusalReason.NUMBER_MISSING, "node " + self + " does not have group " + group + note);
   }

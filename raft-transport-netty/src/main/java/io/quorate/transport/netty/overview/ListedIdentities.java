@@ -8,7 +8,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -24,6 +23,7 @@ public final class ListedIdentities {
 
   private final Set<NodeAddress> given;
   private final Map<GroupId, Named> identities = new HashMap<>();
+  private final Map<String, GroupId> givenGroups = new HashMap<>();
 
   /** Groups that a given server runs without an identity. */
   private final Set<GroupId> forming = new HashSet<>();
@@ -125,12 +125,15 @@ public final class ListedIdentities {
     Named known = identities.get(group);
     if (identity.isEmpty()) {
       forming.add(group);
-    } else if (known != null && !known.identity.equals(identity)) {
+      return;
+    }
+    if (known != null && !known.identity.equals(identity)) {
       differing.put(
           group,
           "group " + group.value() + " has the identity " + identity + " at " + address + ", but "
               + known.identity + " at " + known.source);
     }
+    givenGroups.put(identity, group);
     add(address, group, identity);
   }
 
@@ -143,6 +146,7 @@ public final class ListedIdentities {
   /** Forgets all other groups, because a deleted one can return with a new identity. */
   public synchronized void retain(Set<GroupId> groups) {
     identities.keySet().retainAll(groups);
+    givenGroups.values().retainAll(groups);
     forming.retainAll(groups);
     unverified.values().forEach(listed -> listed.keySet().retainAll(groups));
     disagreements.values().forEach(differing -> differing.keySet().retainAll(groups));
@@ -154,11 +158,9 @@ public final class ListedIdentities {
     return named == null ? null : named.identity;
   }
 
-  /** Returns the group that has this identity, if a server has named it. */
-  public synchronized Optional<GroupId> groupWith(String identity) {
-    return identities.keySet().stream()
-        .filter(group -> identity.equalsIgnoreCase(of(group)))
-        .findAny();
+  /** Returns the groups of the given servers by their identities, also if the servers disagree. */
+  public synchronized Map<String, GroupId> ofGivenServers() {
+    return Map.copyOf(givenGroups);
   }
 
   /** Returns how the given addresses disagree about this group, or any group for null, or null. */

@@ -107,7 +107,7 @@ final class TlsCertificates {
       if (one.file().equals(own.file()) && now.isAfter(one.end())) {
         return (one.equals(own)
                 ? "the certificate"
-                : "the authority " + Chains.subject(one.certificate()))
+                : "the certificate of the authority " + Chains.subject(one.certificate()))
             + " in " + one.file() + " expired at " + one.end();
       }
     }
