@@ -30,6 +30,12 @@ final class BlockedSenders<C extends ClientSession.Call> {
   /** A command may have become free since the last call of {@link #takeFree}. */
   private boolean hasChanged;
 
+  /**
+   * Time of the last answer that the keys are off. The patience runs only until then, because a
+   * server that has just restarted gives that answer too.
+   */
+  private long keysOffAt;
+
   BlockedSenders(CommandChain<C> chain) {
     this.chain = chain;
   }
@@ -40,8 +46,7 @@ final class BlockedSenders<C extends ClientSession.Call> {
       return false;
     }
     add(call);
-    hasChanged |=
-        !call.command().hasKey() && patience.isOverFor(call.deadline(), call.command().madeAt);
+    hasChanged |= !call.command().hasKey() && isImpatient(call, call.command().madeAt);
     return true;
   }
 
@@ -51,7 +56,15 @@ final class BlockedSenders<C extends ClientSession.Call> {
     command.isProbe = false;
   }
 
+  private boolean isImpatient(C call, long now) {
+    return patience.isOverFor(keysOffAt + (call.deadline() - now), keysOffAt);
+  }
+
   void onKeysOff(long now) {
+    if (now - keysOffAt > KeyPatience.NANOS) {
+      patience.reset();
+    }
+    keysOffAt = now;
     patience.begin(now);
     chain.onKeysOff();
   }
@@ -73,7 +86,7 @@ final class BlockedSenders<C extends ClientSession.Call> {
     if (first.obstacle != FailureReason.KEYS_OFF && first.retries.isUnknown()) {
       return List.of();
     }
-    boolean onlyKeyed = first.obstacle == FailureReason.KEYS_OFF && patience.isOver(now);
+    boolean onlyKeyed = first.obstacle == FailureReason.KEYS_OFF && patience.isOver(keysOffAt);
     List<C> blocked = new ArrayList<>(List.of(oldest));
     for (C call = chain.after(oldest); call != null; call = chain.after(call)) {
       RetriedCommand command = call.command();
@@ -114,7 +127,8 @@ final class BlockedSenders<C extends ClientSession.Call> {
   List<C> takeFree(long now) {
     hasChanged = false;
     List<C> free = new ArrayList<>();
-    boolean savesNumbers = threads.values().stream().anyMatch(this::keepsNumber);
+    boolean savesNumbers =
+        !chain.areKeysOn() && threads.values().stream().anyMatch(this::keepsNumber);
     threads.values().forEach(commands -> takeFree(commands, now, savesNumbers, free));
     threads.values().removeIf(TreeMap::isEmpty);
     return free;
@@ -159,7 +173,7 @@ final class BlockedSenders<C extends ClientSession.Call> {
   /** Returns the arrival of the last command that passes those with keys, or 0. */
   private long lastImpatient(NavigableMap<Long, C> commands, long now) {
     for (C call : commands.descendingMap().values()) {
-      if (!call.command().hasKey() && patience.isOverFor(call.deadline(), now)) {
+      if (!call.command().hasKey() && isImpatient(call, now)) {
         return call.command().arrival;
       }
     }

@@ -107,10 +107,7 @@ public final class ClientSession<C extends ClientSession.Call> {
   }
 
   private void enqueue(C call) {
-    if (chain.oldest() == null) {
-      shedding.onIdle();
-    }
-    shedding.onAdded(call);
+
     chain.add(call);
     waiting.add(call);
   }
@@ -217,9 +214,7 @@ public final class ClientSession<C extends ClientSession.Call> {
     Queue<C> ordered = firstOf(expired) == null ? waiting : expired;
     C first = firstOf(ordered);
     C firstUrgent = firstOf(urgent);
-    if (first == null
-        || !chain.mayNumber(first)
-        ) {
+    if (first == null || !chain.mayNumber(first)) {
       return firstUrgent == null ? null : urgent;
     }
     return firstUrgent != null && firstUrgent.command().ticket < first.command().ticket
@@ -246,12 +241,12 @@ public final class ClientSession<C extends ClientSession.Call> {
   public boolean begin(C call, Object server) {
     call.command().isPausing = false;
     long now = owner.now();
-if (!isOldest(call) && shedding.postpones(call, now)) {
-chain.hold(call);
-return false;
-}
-boolean mayGo = chain.begin(call, server);
-if (mayGo) {
+    if (!isOldest(call) && shedding.postpones(call, now)) {
+      chain.hold(call);
+      return false;
+    }
+    boolean mayGo = chain.begin(call, server);
+    if (mayGo) {
       shedding.onSent(call.command(), now);
       if (call.equals(chain.oldest())) {
         // The commands behind it may have spent their time waiting, and would all go at once.
@@ -265,11 +260,17 @@ if (mayGo) {
   public void onResult(C call) {
     shedding.onResult(call.command(), owner.now());
     chain.onResult();
-    onDecided(call);
+    onReachedLog(call);
   }
 
-  /** Notes that a server has given a command its final answer. {@link #end} must follow. */
-  public void onDecided(C call) {
+  /** Notes that this answer ends a command without a result. {@link #end} must follow. */
+  public void onFailure(C call, ClientResponse response) {
+    if (response.outcome() == Outcome.FAILED) {
+      onReachedLog(call);
+    }
+  }
+
+  private void onReachedLog(C call) {
     if (call.command().hasKey()) {
       blocked.onKeysOn();
     }
@@ -277,6 +278,7 @@ if (mayGo) {
 
   /** Notes that a command is applied, so that later ones need not wait for its lost result. */
   public void onApplied(C call) {
+    onReachedLog(call);
     leave(call);
     sendWaiting();
   }
@@ -303,9 +305,11 @@ if (mayGo) {
     if (obstacle != null) {
       chain.unhold(call);
       command.rest(obstacle, owner.now());
-      if (obstacle == FailureReason.KEYS_OFF) {
-        blocked.onKeysOff(owner.now());
-      }
+    }
+    if (response != null
+        && command.hasKey()
+        && ReasonField.in(response) == FailureReason.KEYS_OFF) {
+      blocked.onKeysOff(owner.now());
     }
     if (isHeld || obstacle != null) {
       sendWaiting();
@@ -353,8 +357,6 @@ if (mayGo) {
   public void onOpened(ClientResponse response, long mark) {
     if (IdempotencyKeyField.areKeysOn(response)) {
       blocked.onKeysOn();
-    } else {
-      chain.onKeysOff();
     }
     onOpened(new SessionId(response.index(), mark));
   }

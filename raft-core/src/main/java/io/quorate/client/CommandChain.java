@@ -110,6 +110,10 @@ final class CommandChain<C extends ClientSession.Call> {
     keyed -= call.command().hasKey() ? 1 : 0;
   }
 
+  boolean areKeysOn() {
+    return areKeysOn;
+  }
+
   void onKeysOn() {
     areKeysOn = true;
   }
@@ -154,12 +158,14 @@ final class CommandChain<C extends ClientSession.Call> {
   }
 
   /** Holds a command until the next {@link #release} at which it is its turn. */
-void hold(C call) {
-Link<C> link = linkOf(call);
-if (link != null) { setHeld(link, true); }
-}
+  void hold(C call) {
+    Link<C> link = linkOf(call);
+    if (link != null) {
+      setHeld(link, true);
+    }
+  }
 
-/** Notes that a command waits for a new number or for a time, and not for its turn. */
+  /** Notes that a command waits for a new number or for a time, and not for its turn. */
   void unhold(C call) {
     Link<C> link = linkOf(call);
     if (link != null) {

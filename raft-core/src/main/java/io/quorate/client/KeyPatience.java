@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class KeyPatience {
   /** Time in which a healthy cluster switches the keys on. */
-  private static final long NANOS = TimeUnit.SECONDS.toNanos(3);
+  static final long NANOS = TimeUnit.SECONDS.toNanos(3);
 
   private boolean hasBegun;
   private long since;

@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>No command fails on a forecast alone. The shedding begins only when a command that had to
  * queue has timed out, and spares the commands with longer timeouts. So a burst that fits into its
- * timeouts never starts it. Until then, a command that would come too late only waits, while
- * earlier ones keep the server busy. It still goes if their results come sooner than expected.
+ * timeouts never starts it. Besides, a command that would come too late only waits, while earlier
+ * ones keep the server busy. It still goes if their results come sooner than expected.
  *
  * <p>The forecast takes the faster of two results whose attempts did not overlap, because an
  * election or a pause delays only one of them.
@@ -30,6 +30,8 @@ final class LoadShedding {
 
   /** Number of commands in flight from which their latency tells the rate of the server. */
   private static final int MANY = 16;
+
+  private static final int FEW = 4;
 
   /** Age of the last result from which no new command is shed, because the overload may be over. */
   private static final long RECENT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -59,16 +61,8 @@ final class LoadShedding {
 
   private long missedAt;
 
-  /** Longest timeout of a command since the client last had none open. */
-  private long longestTimeout;
-
-  void onIdle() {
-    longestTimeout = 0;
-  }
-
-  void onAdded(ClientSession.Call call) {
-    longestTimeout = Math.max(longestTimeout, timeoutOf(call));
-  }
+  /** Latency of the last result that had only few commands of this client ahead. */
+  private long unqueuedNanos;
 
   private static long timeoutOf(ClientSession.Call call) {
     return call.deadline() - call.command().madeAt;
@@ -97,6 +91,7 @@ final class LoadShedding {
     }
     last.nanos = now - command.sentAt;
     last.place = command.place;
+    unqueuedNanos = command.place <= FEW ? last.nanos : unqueuedNanos;
     resultAt = now;
     onReturned(command);
   }
@@ -142,16 +137,25 @@ final class LoadShedding {
   }
 
   /**
- * Returns whether a command should wait, because those in flight will outlast its deadline. It
- * never makes commands with longer timeouts wait.
- */
-boolean postpones(ClientSession.Call call, long now) {
-long latency = Math.max(last.nanos, before.nanos);
-return latency >= SLOW_NANOS && inFlight >= MANY && hasQueued(call, now) && isAtMost(longestTimeout, timeoutOf(call))
-&& call.deadline() - now < Math.min(latency, inFlight * nanosPerResult());
-}
+   * Returns whether a command should wait, because those in flight will outlast its deadline. That
+   * delays no later command if the backlog consists of this client's own ones.
+   */
+  boolean postpones(ClientSession.Call call, long now) {
+    return inFlight >= MANY
+        && Math.max(last.nanos, before.nanos) >= SLOW_NANOS
+        && hasQueued(call, now)
+        && isOwnBacklog()
+        && call.deadline() - now < inFlight * nanosPerResult();
+  }
 
-private long nanosPerResult() { return Math.max(1, Math.min(last.forecast(1), before.forecast(1))); }
+  /** Returns whether a short queue was quick, and its pace explains the latency of the long one. */
+  private boolean isOwnBacklog() {
+    return unqueuedNanos < SLOW_NANOS && nanosPerResult() <= unqueuedNanos;
+  }
+
+  private long nanosPerResult() {
+    return Math.max(1, Math.min(last.forecast(1), before.forecast(1)));
+  }
 
   private static boolean hasQueued(ClientSession.Call call, long until) {
     long madeAt = call.command().madeAt;

@@ -9,7 +9,6 @@ import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.session.KeyedCommand;
 import io.quorate.session.SessionCommand;
-import io.quorate.session.SessionId;
 import io.quorate.session.SessionLimits;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -82,6 +81,10 @@ class BlockedSendersTest {
     private final long keysAt;
     private final long roomAt;
     private final int lossPercent;
+
+    /** The client has heard that the keys are on, as before the restart of a server. */
+    private final boolean isMisled;
+
     private long millis;
     private long keysOffAt = Long.MAX_VALUE;
     private long lastPlainAt;
@@ -91,6 +94,7 @@ class BlockedSendersTest {
 
     Run(int seed, SessionLimits limits, int earliestKeys, int latestRoom) {
       this.seed = seed;
+      isMisled = earliestKeys == 0 && seed % 2 == 0;
       session = new ClientSession<>(limits, this);
       random = new SplittableRandom(seed);
       keysAt = earliestKeys + random.nextInt(6_000);
@@ -124,8 +128,9 @@ class BlockedSendersTest {
     }
 
     private boolean mustFollow(RetriedCommand later, RetriedCommand earlier) {
-      boolean mayPass =
-          earlier.hasKey() && !later.hasKey() && later.sentAt / MILLI - 3_000 >= keysOffAt;
+      boolean mayPass = earlier.hasKey()
+          && !later.hasKey()
+          && Math.min(later.sentAt / MILLI, keysAt + 5) - 3_000 >= keysOffAt;
       return later.sender.equals(earlier.sender) && later.arrival > earlier.arrival && !mayPass;
     }
 
@@ -199,8 +204,10 @@ class BlockedSendersTest {
     @Override
     public void open() {
       highest = 0;
-      SessionId id = new SessionId(++sessions, 1);
-      within(10, () -> session.onOpened(id));
+      ClientResponse opened = new ClientResponse(Outcome.DONE, ++sessions, 1, Bytes.EMPTY);
+      within(
+          10,
+          () -> session.onOpened(isMisled ? IdempotencyKeyField.withKeysOn(opened) : opened, 1));
     }
 
     @Override

@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The attempts of a client. "y-1" is one of y that names the number before its own. */
 class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
@@ -44,7 +46,7 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
 
   @BeforeEach
   void openSession() {
-    session.onOpened(IdempotencyKeyField.withKeysOn(OPENED), 1);
+    session.onOpened(OPENED, 1);
   }
 
   @Override
@@ -177,6 +179,7 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
   @Test
   @DisplayName("commands do not wait for long behind one whose idempotency keys are off")
   void keysStayOff() {
+    session.onOpened(IdempotencyKeyField.withKeysOn(OPENED), 1);
     Call keyed = add("keyed");
     Call x = add("x");
     sent.clear();
@@ -184,8 +187,8 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
     pausesAfter(x, EARLY);
     pass(2_999);
     expect("keyed");
-    pausesAfter(keyed, KEYS_OFF);
     pass(1);
+    pausesAfter(keyed, KEYS_OFF);
     expect("x");
     end(x);
 
@@ -203,11 +206,12 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
     Call keyed = add("keyed");
     pausesAfter(keyed, KEYS_OFF);
     add("x");
-    add("hasty", 10);
+    add("hasty", 21);
     add("y");
     end(addOnOtherThread("other"));
-    pass(4);
-    expect("keyed", "other");
+    pass(10);
+    pausesAfter(keyed, KEYS_OFF);
+    expect("keyed", "other", "keyed");
     pass(1);
     expect("x", "hasty-1");
   }
@@ -233,6 +237,7 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
   @Test
   @DisplayName("the successors of a command with a lost attempt keep their order behind the keys")
   void lostKeyedAttempt() {
+    session.onOpened(IdempotencyKeyField.withKeysOn(OPENED), 1);
     Call keyed = add("keyed");
     List.of(add("x"), add("y")).forEach(call -> pausesAfter(call, EARLY));
     keyed.command.retries.onLost();
@@ -246,7 +251,6 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
   @Test
   @DisplayName("a lost connection does not make other threads wait for the keys")
   void lostConnectionWithoutKeys() {
-    session.onOpened(OPENED, 1);
     Call first = add("keyed 1");
     add("keyed 2");
     add("x");
@@ -265,19 +269,39 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
   @DisplayName(
       "commands with keys travel together at once if the keys were on when the session began")
   void keysKnownToBeOn() {
+    session.onOpened(IdempotencyKeyField.withKeysOn(OPENED), 1);
     List.of("keyed 1", "keyed 2", "x").forEach(this::add);
     expect("keyed 1", "keyed 2-1", "x-1");
   }
 
   @Test
-  @DisplayName("a failure in the state machine also shows that the keys are on")
+  @DisplayName("a failure in the state machine shows that the keys are on, and a refusal does not")
   void keysShownByFailure() {
-    session.onOpened(OPENED, 1);
+    Call refused = add("keyed 0");
+    session.onFailure(refused, ClientResponse.of(Outcome.REFUSED, ""));
+    end(refused);
     Call first = add("keyed 1");
     List.of("keyed 2", "x").forEach(this::add);
-    session.onDecided(first);
+    expect("keyed 0", "keyed 1");
+    session.onFailure(first, ClientResponse.of(Outcome.FAILED, ""));
     end(first);
-    expect("keyed 1", "keyed 2", "x-1");
+    expect("keyed 2", "x-1");
+  }
+
+  @Test
+  @DisplayName("single answers that the keys are off let no command pass one of its thread")
+  void restartedServer() {
+    Call keyed = add("keyed");
+    keyed.command.retries.onLost();
+    pausesAfter(keyed, KEYS_OFF);
+    add("x");
+    pass(10);
+    pass(9_000);
+    pausesAfter(keyed, KEYS_OFF);
+    pass(900);
+    expect("keyed", "keyed");
+    succeed(keyed);
+    expect("x");
   }
 
   @Test
@@ -321,38 +345,40 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
     expect("x-1", "y-1", "z-1");
   }
 
-  /** Leaves a queued command with less time than the full window ahead of it seems to need. */
-  private List<Call> fillSlowServer() {
-    Call slow = add("slow");
-    pass(2_000);
-    succeed(slow);
+  /** Lets a single command take this time, and then one of a full window 8 s. */
+  private List<Call> fillSlowServer(long firstMillis) {
+    Call alone = add("alone");
+    pass(firstMillis);
+    succeed(alone);
     List<Call> calls = Stream.generate(() -> add("early"))
         .limit(SessionLimits.CLIENTS.window())
         .toList();
     add("late");
     sent.clear();
     pass(8_000);
-    succeed(calls.get(20));
+    succeed(calls.get(80));
     end(calls.get(0));
-    expect();
     return calls;
   }
 
   @Test
   @DisplayName("a command that would come too late waits, and goes if the server becomes faster")
   void postponed() {
-    fillSlowServer().subList(21, 240).forEach(this::succeed);
+    List<Call> early = fillSlowServer(100);
+    end(early.get(1));
+    add("urgent");
+    expect("urgent");
+    early.subList(2, 80).forEach(this::end);
+    early.subList(81, 230).forEach(this::succeed);
     expect("late-1");
   }
 
-  @Test
-  @DisplayName("a command that would come too late holds back no urgent or more patient one")
-  void postponedAlone() {
-    fillSlowServer().subList(1, 3).forEach(this::end);
-    add("urgent");
-    expect("urgent");
-    add("patient", 60_000);
-    expect("late-1", "patient-2");
+  @ParameterizedTest
+  @ValueSource(longs = {2, 6_000})
+  @DisplayName("no command is postponed for the backlog of other callers, whenever that has begun")
+  void backlogOfOthers(long firstMillis) {
+    fillSlowServer(firstMillis);
+    expect("late-1");
   }
 
   @Test

@@ -361,7 +361,7 @@ final class CallDispatcher {
       case SUCCEED -> succeed(call, response);
       case FAIL -> {
         if (call instanceof CommandCall<?> command) {
-          session.onDecided(command);
+          session.onFailure(command, response);
         }
         end(call, () -> call.fail(response));
       }

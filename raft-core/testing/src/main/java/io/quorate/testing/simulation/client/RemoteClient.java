@@ -325,7 +325,10 @@ public final class RemoteClient<C, R> {
       }
       switch (retries.onAnswer(response.outcome())) {
         case SUCCEED -> succeed(response);
-        case FAIL, FIND_RESULT -> fail(command.failure(response));
+        case FAIL, FIND_RESULT -> {
+          session.onFailure(this, response);
+          fail(command.failure(response));
+        }
         case RETRY, BACK_OFF -> retry(response);
         case LEAVE_SESSION -> session.onExpired(this);
       }

@@ -120,8 +120,16 @@ enum ContentionOracle {
         * run.plan().amount()
         / TimeUnit.SECONDS.toNanos(1);
     Backlog peak = Collections.max(run.backlogs(), Comparator.comparingLong(Backlog::entries));
-    return peak.entries() <= admitted + unseen
-        ? Verdict.HELD
+    if (peak.entries() <= admitted + unseen) {
+      return Verdict.HELD;
+    }
+    // A client waits for the results of the last term, so the load may never have met the limit.
+    boolean hasClientWaited = run.plan().entrance().isRemote() && run.hasTransferred();
+    return hasClientWaited
+            && peak.entries()
+                <= run.plan().amount() * TimeUnit.NANOSECONDS.toSeconds(Episode.TIMEOUT)
+        ? Verdict.excused(
+            "the backlog rose after a transfer, but stayed within the request timeout")
         : Verdict.failed(
             peak.at(),
             "the backlog was " + peak.entries() + ", but under load at most " + admitted);

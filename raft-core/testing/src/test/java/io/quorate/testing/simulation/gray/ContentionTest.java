@@ -123,6 +123,17 @@ class ContentionTest {
 
   @Test
   @Tag("slow")
+  @DisplayName("a trailing follower, and a client after an early transfer, use the capacity")
+  void lateCommands() {
+    for (long seed : List.of(2091L, 3117L)) {
+      Contention real =
+          ContentionRun.play(ContentionPlan.draw(seed), new Timeline(Timeline.Detail.NOTHING));
+      assertTellsApart(ContentionOracle.CAPACITY_USED, real, Role.CAUSE, ContentionTest::unknown);
+    }
+  }
+
+  @Test
+  @Tag("slow")
   @DisplayName("a run repeats exactly, although its callers have two threads")
   void deterministic() {
     Supplier<String> outcomes = () ->
