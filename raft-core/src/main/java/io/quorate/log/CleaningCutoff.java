@@ -2,7 +2,10 @@
 package io.quorate.log;
 
 import io.quorate.log.files.DiskSpaceCheck;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The decision up to which segment the {@link LogCleaner} frees the log. A cut frees the segments
@@ -11,10 +14,21 @@ import java.util.Map;
  * <p>With enough space, a cut must free twice its cost and two segments. So the needed segments are
  * not much more than twice the live entries, and the cleaner copies no more than the groups write.
  * The less space there is, the less a cut must gain.
+ *
+ * <p>A busy group usually compacts its log before long, and then a copy was in vain. So no cut
+ * passes a busy log while the files keep a <i>budget</i>: eight times the busy logs, twice the
+ * others, and two segments. Groups that compact in turn need up to three times their entries, and
+ * the hard states can take more than small commands do.
  */
 final class CleaningCutoff {
   /** No cut is worth its cost. */
   static final long NONE = 0;
+
+  /** Factor for the size of a busy log, in the budget and in the cost of a cut. */
+  private static final int BUSY_WEIGHT = 4;
+
+  /** Number of copies of all logs for which the disk must have space, or no log counts as busy. */
+  private static final int AMPLE_COPIES = 3;
 
   private CleaningCutoff() {}
 
@@ -23,18 +37,40 @@ final class CleaningCutoff {
    *
    * @param files size of each needed segment by its number, in order
    * @param liveBytes size of the logs that begin in each segment
+   * @param busyBytes the part of {@code liveBytes} that belongs to busy groups
    */
-  static long choose(Map<Long, Long> files, Map<Long, Long> liveBytes, DiskSpaceCheck room) {
+  static long choose(
+      Map<Long, Long> files,
+      Map<Long, Long> liveBytes,
+      Map<Long, Long> busyBytes,
+      DiskSpaceCheck room) {
+    if (busyBytes.isEmpty() || room.isShortAfter(AMPLE_COPIES * sum(liveBytes))) {
+      return best(files, liveBytes, room);
+    }
+    Map<Long, Long> costs = new HashMap<>(liveBytes);
+    busyBytes.forEach((first, bytes) -> costs.merge(first, (BUSY_WEIGHT - 1) * bytes, Long::sum));
+    boolean keepsBudget = sum(files) <= 2 * sum(costs) + 2 * room.segmentBytes();
+    long firstBusy = Collections.min(busyBytes.keySet());
+    return best(keepsBudget ? new TreeMap<>(files).headMap(firstBusy, true) : files, costs, room);
+  }
+
+  private static long sum(Map<Long, Long> bytes) {
+    return bytes.values().stream().mapToLong(Long::longValue).sum();
+  }
+
+  private static long best(Map<Long, Long> files, Map<Long, Long> costs, DiskSpaceCheck room) {
     long best = NONE;
     long bestScore = Long.MIN_VALUE;
     long freed = 0;
     long cost = 0;
-    // The newest segment is still in use, so only a full disk gives it up.
+    // The last segment is still in use, so only a full disk gives it up.
     int candidates = room.wasFull() ? files.size() : files.size() - 1;
     for (Map.Entry<Long, Long> file : files.entrySet()) {
       freed += file.getValue();
-      cost += liveBytes.getOrDefault(file.getKey(), 0L);
-      if (candidates-- == 0 || cost + spareBytes(room.segmentBytes()) > room.availableBytes()) {
+      cost += costs.getOrDefault(file.getKey(), 0L);
+      boolean fits =
+          cost == 0 || room.sufficesWithFreeFiles(cost + spareBytes(room.segmentBytes()));
+      if (candidates-- == 0 || !fits) {
         break;
       }
       if (freed - cost >= requiredGain(cost, room) && freed - 2 * cost > bestScore) {

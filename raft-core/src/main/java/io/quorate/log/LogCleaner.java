@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.log;
 
-import io.quorate.log.format.EntryBlock;
+import io.quorate.log.PieceRead.Failure;
 import io.quorate.log.index.EntryReader;
-import io.quorate.log.index.EntryReader.Piece;
 import io.quorate.log.index.GroupLog.Stretch;
 import io.quorate.log.index.GroupLog.Tail;
 import io.quorate.log.index.LogIndex;
 import io.quorate.model.GroupId;
 import io.quorate.model.LogEntry;
+import io.quorate.spi.LogWrite;
 import io.quorate.text.FileDescriptors;
 import io.quorate.text.SafeLogger;
 import java.io.IOException;
@@ -17,6 +17,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  * that no write waits for a whole log. A log changes over to its copy in the batch with the last
  * piece. A crash before that loses only the copy.
  *
+ * <p>Another thread reads each piece, because scattered entries can take a seek each. The writer
+ * waits for it only if space is short, so that the groups cannot fill the disk during the cycle.
+ *
  * <p>If a full disk has no space for the copies, the cleaner frees the segments between the live
  * entries instead. If no cut is due but the index is too large, a cycle does a {@link MergePolicy}
  * in the same way.
@@ -38,24 +42,14 @@ import org.jspecify.annotations.Nullable;
 final class LogCleaner {
   private static final SafeLogger LOG = SafeLogger.of(LogCleaner.class);
 
-  /** Factor for the cost of copying a log that its group will probably compact soon. */
-  private static final int BUSY_WEIGHT = 4;
-
   /** Number of steps between two attempts to read entries that a copy could not read. */
   private static final int RETRY_STEPS = 10;
-
-  /**
-   * Number of separate places that the copies may read between two writes. Each can take a seek on
-   * the disk. Without a limit, a slow copy would enlarge the next write, and so the next copy.
-   */
-  private static final int MAX_SEEKS = 4096;
-
-  private record Unread(GroupId group, Stretch entries, long maxBytes) {}
 
   private final LogIndex index;
   private final Segments segments;
   private final BatchWriter writer;
   private final EntryReader reader;
+  private final Executor background;
   private final CleaningPace pace;
   private final long pieceBytes;
 
@@ -81,7 +75,8 @@ final class LogCleaner {
   /** Number of bytes that the present cycle may copy before the next write. */
   private long credit;
 
-  private long seeksLeft;
+  /** The next piece of the present cycle, if its read has begun. */
+  private @Nullable PieceRead reading;
 
   /** Number of the newest segment when a write last looked for a cut. */
   private long checked;
@@ -90,7 +85,10 @@ final class LogCleaner {
   private long retryAt;
 
   /** The entries of that read, or null. An idle or full log starts no segment, so it tries them. */
-  private @Nullable Unread unread;
+  private @Nullable Failure unread;
+
+  /** The present attempt to read these entries, or null. */
+  private @Nullable PieceRead retry;
 
   private int stepsSinceFailure;
 
@@ -100,43 +98,52 @@ final class LogCleaner {
   /** A group has written since the present cycle began, so the next one may free more. */
   private boolean hasChanged;
 
-  LogCleaner(LogIndex index, Segments segments, BatchWriter writer, EntryReader reader) {
+  LogCleaner(
+      LogIndex index,
+      Segments segments,
+      BatchWriter writer,
+      EntryReader reader,
+      Executor background) {
     this.index = index;
     this.segments = segments;
     this.writer = writer;
     this.reader = reader;
-    this.pace = new CleaningPace(index, segments);
+    this.background = background;
+    this.pace = new CleaningPace(segments.room());
     this.pieceBytes = segments.capacity() / 16;
     this.smallPieceBytes = Math.max(1, pieceBytes / 8);
     this.checked = segments.newest();
   }
 
-  /** Does the share of the work that belongs to a write of this size. */
-  void afterWrite(long bytes) throws IOException {
+  /** Does the share of the work that belongs to a durable batch of this size. */
+  void afterWrite(List<LogWrite> batch, long bytes) throws IOException {
+    if (reading != null) {
+      for (LogWrite write : batch) {
+        reading.onWritten(write, pieceBytes);
+      }
+    }
     isFutile = false;
     hasChanged = true;
     hasWrittenSinceStep = true;
     segments.deleteNextFile();
-    pace.sampleLiveBytes();
     if (waiting.isEmpty() && checked != segments.newest()) {
       checked = segments.newest();
       begin();
     }
     if (!waiting.isEmpty()) {
-      pace.onWritten(bytes, this::remainingCost);
-      credit += pace.factor() * bytes;
-      renewSeeks();
-      while (credit > 0 && seeksLeft > 0 && !waiting.isEmpty()) {
-        credit -= copyPiece(Math.max(smallPieceBytes, Math.min(credit, pieceBytes)));
-        hasCopiedSinceStep = pace.isSlow() || seeksLeft <= 0;
+      pace.onWritten(bytes);
+      long share = pace.factor() * bytes;
+      credit += share;
+      while (credit > 0 && !waiting.isEmpty()) {
+        beginPiece(Math.max(smallPieceBytes, Math.min(Math.min(credit, share), pieceBytes)));
+        credit -= writePiece();
+        if (reading != null) {
+          break;
+        }
+        hasCopiedSinceStep = pace.isSlow();
       }
       credit = Math.min(credit, pieceBytes);
     }
-  }
-
-  /** Limits the next copies, unless the writes could fill the disk before the cycle has ended. */
-  private void renewSeeks() {
-    seeksLeft = pace.isSpaceShort() ? Integer.MAX_VALUE : MAX_SEEKS;
   }
 
   /** Returns the cost of the copies that the present cycle has still to write. */
@@ -154,11 +161,7 @@ final class LogCleaner {
     segments.openPostponed();
     segments.freeUnneeded();
     boolean hasDeleted = segments.deleteNextFile();
-    if (unread != null && isRetryDue() && !failsAgain(unread)) {
-      unread = null;
-      retryAt = 0;
-      isFutile = false;
-    }
+    retryFailedRead();
     if (waiting.isEmpty()) {
       begin();
     }
@@ -167,8 +170,9 @@ final class LogCleaner {
       return hasDeleted;
     }
     if (!hasCopiedSinceStep) {
-      renewSeeks();
-      copyPiece(maxBytes);
+      writePiece(); // It was read since the last step, and the next one is read until the next.
+      beginPiece(maxBytes);
+      writePiece();
     }
     hasCopiedSinceStep = false;
     return true;
@@ -179,17 +183,30 @@ final class LogCleaner {
     return ++stepsSinceFailure % RETRY_STEPS == 0 || segments.room().wasFull();
   }
 
-  private boolean failsAgain(Unread failed) {
-    Stretch entries = failed.entries;
-    try {
-      reader.readPiece(
-          failed.group, entries.from(), entries.through(), failed.maxBytes, Integer.MAX_VALUE);
-      return false;
-    } catch (IllegalArgumentException e) {
-      return false; // The log no longer has these entries.
-    } catch (IOException e) {
-      return true;
+  private void retryFailedRead() {
+    if (retry == null && unread != null && isRetryDue()) {
+      retry = beginRead(Map.of(unread.group(), unread.entries()), unread.maxBytes());
     }
+    if (retry != null && canFinish(retry)) {
+      if (retry.finish() == null) {
+        unread = null;
+        retryAt = 0;
+        isFutile = false;
+      }
+      retry = null;
+    }
+  }
+
+  private PieceRead beginRead(Map<GroupId, Stretch> wanted, long maxBytes) {
+    PieceRead read = new PieceRead(reader, wanted, maxBytes);
+    if (!pace.isSpaceShort()) {
+      background.execute(read);
+    }
+    return read;
+  }
+
+  private boolean canFinish(PieceRead read) {
+    return read.hasEnded() || pace.isSpaceShort();
   }
 
   private void begin() throws IOException {
@@ -199,8 +216,9 @@ final class LogCleaner {
         || segments.lacksDescriptors()) {
       return;
     }
-    Map<Long, Long> needed = segments.neededFiles();
-    cut = CleaningCutoff.choose(needed, costsByFirstSegment(), segments.room());
+    Map<Long, Long> live = index.liveBytesByFirstSegment();
+    Map<Long, Long> busy = index.busyBytesByFirstSegment(segments.newest() - 1);
+    cut = CleaningCutoff.choose(segments.neededFiles(), live, busy, segments.room());
     if (cut != CleaningCutoff.NONE) {
       waiting.addAll(index.groupsBefore(cut));
     } else if (!beginMerge()) {
@@ -211,26 +229,14 @@ final class LogCleaner {
     hasChanged = false;
     pace.onCycleBegun(remainingCost());
     hasCopiedSinceStep = false;
-    if (cut > segments.newest()) {
+    if (cut > segments.newest() && waiting.isEmpty()) {
+      segments.rollToFree();
+    } else if (cut > segments.newest()) {
       segments.roll();
     }
     if (waiting.isEmpty()) {
       end();
     }
-  }
-
-  /**
-   * Returns the costs for a {@link CleaningCutoff}. The logs of busy groups count more if they can
-   * wait.
-   */
-  private Map<Long, Long> costsByFirstSegment() {
-    Map<Long, Long> costs = index.liveBytesByFirstSegment(0);
-    if (pace.canWait(index.copyCostOfAll(pieceBytes))) {
-      index
-          .liveBytesByFirstSegment(segments.newest() - 1)
-          .forEach((first, bytes) -> costs.merge(first, (BUSY_WEIGHT - 1) * bytes, Long::sum));
-    }
-    return costs;
   }
 
   /** Returns whether a merge has begun. It frees no file, so it must not make the space short. */
@@ -259,39 +265,51 @@ final class LogCleaner {
         && (cut != CleaningCutoff.NONE || !segments.room().isShortAfter(0));
   }
 
-  /** Copies the next entries in one batch. Returns the cost of that in bytes. */
-  private long copyPiece(long maxBytes) throws IOException {
-    if (!canGoOn()) {
-      end();
-      return 0;
+  /** Begins to read the next entries of the cycle, unless a read has begun already. */
+  private void beginPiece(long maxBytes) {
+    if (reading != null || waiting.isEmpty()) {
+      return;
     }
-    Map<GroupId, List<LogEntry>> piece = new LinkedHashMap<>();
+    Map<GroupId, Stretch> wanted = new LinkedHashMap<>();
     long cost = 0;
     for (GroupId group : waiting) {
-      if (cost >= maxBytes || seeksLeft <= 0) {
+      if (cost >= maxBytes) {
         break;
       }
       if (isDue(group)) {
         Stretch next = index.nextToCopy(group, maxBytes - cost, pieceBytes);
-        // The cost is an estimate, because the entries of a run can have different sizes.
-        long readBytes = Math.max(next.cost(), maxBytes);
-        try {
-          Piece read =
-              reader.readPiece(group, next.from(), next.through(), readBytes, (int) seeksLeft);
-          piece.put(group, read.entries());
-          seeksLeft -= read.seeks();
-          long planned = seeksLeft > 0 ? next.cost() : 0;
-          cost += Math.max(planned, EntryBlock.estimatedBytes(read.entries())) + read.scanCost();
-        } catch (IOException e) {
-          if (FileDescriptors.isLack(e)) {
-            return maxBytes; // The cycle goes on with a later piece.
-          }
-          unread = new Unread(group, next, readBytes);
-          giveUp(group, e);
-          return 0;
-        }
+        wanted.put(group, next);
+        cost += next.cost();
       }
     }
+    reading = beginRead(wanted, maxBytes);
+  }
+
+  /** Returns whether entries are still those to copy, although their group has written since. */
+  private boolean isValid(GroupId group, Stretch entries) {
+    return isDue(group) && index.isNextToCopy(group, entries);
+  }
+
+  /** Writes the next piece in one batch if it has been read. Returns the cost of that in bytes. */
+  private long writePiece() throws IOException {
+    PieceRead read = reading;
+    if (read == null || !canFinish(read)) {
+      return 0;
+    }
+    reading = null;
+    Failure failure = read.finish();
+    if (!canGoOn()) {
+      end();
+      return 0;
+    }
+    if (failure != null && isValid(failure.group(), failure.entries())) {
+      if (!FileDescriptors.isLack(failure.cause())) {
+        unread = failure;
+        giveUp(failure.group(), failure.cause());
+      }
+      return failure.maxBytes(); // Without descriptors, the cycle goes on with a later piece.
+    }
+    Map<GroupId, List<LogEntry>> piece = read.entries(this::isValid);
     if (!piece.isEmpty() && !writer.copy(piece)) {
       end();
       return 0;
@@ -302,7 +320,7 @@ final class LogCleaner {
     if (waiting.isEmpty()) {
       end();
     }
-    return cost;
+    return read.cost();
   }
 
   /**

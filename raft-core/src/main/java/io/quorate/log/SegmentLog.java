@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -59,8 +60,8 @@ import org.jspecify.annotations.Nullable;
  * The rules of {@link LogStorage} apply. In addition, any thread may call {@link #close}, which
  * waits for a running write. If the write does not end within a minute, {@code close} throws an
  * exception, and the directory stays locked. Another call tries again. The thread that verifies
- * older files ends when it has read them, or when the storage closes. An interrupt does not make a
- * read or a write fail.
+ * older files ends when it has read them, or when the storage closes. Another thread reads the
+ * entries that the log moves, and ends likewise. An interrupt does not make a read or a write fail.
  *
  * <h2>Durability</h2>
  *
@@ -76,9 +77,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <h2>Disk space</h2>
  *
- * The files take up to four times the size of the entries that the groups have not removed, and a
- * few segments more. The log moves the entries of groups that rarely write, so that they keep no
- * old files. It moves them earlier and faster if space is short.
+ * The files take up to about ten times the entries that busy groups have not removed, four times
+ * those of idle groups, and a few segments more. The log moves the entries of groups that rarely
+ * write, so that they keep no old files. It moves them earlier and faster if space is short.
  *
  * <p>Each older segment has an index file of up to a few percent of its size. The log builds a
  * missing or damaged index file again when a read needs it.
@@ -86,7 +87,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The disk counts as full when it has space for less than 128 MiB, besides what other files of
  * the server need. It has room again from 192 MiB on, or from 136 MiB on if the log has freed files
  * itself. If other programs take all the space, a spare file is left for small writes. It has at
- * least 4 MiB, and twice the size of the state with which a segment begins.
+ * least 4 MiB, and twice the size of the state with which a segment begins. A second such file lets
+ * the log free its old segments.
  */
 public final class SegmentLog implements LogStorage {
   private static final int SEGMENT_BYTES = 64 << 20;
@@ -101,6 +103,7 @@ public final class SegmentLog implements LogStorage {
   private final BatchWriter writer;
   private final EntryReader reader;
   private final LogCleaner cleaner;
+  private final Executor cleanerReads;
   private final SegmentVerifier verifier;
 
   /** Held during each write, and to close the files. */
@@ -115,7 +118,8 @@ public final class SegmentLog implements LogStorage {
       AcknowledgedMark mark,
       OpenedLog opened,
       SegmentSize size,
-      RandomGenerator random)
+      RandomGenerator random,
+      Executor cleanerReads)
       throws IOException {
     FileDescriptors.prepare();
     this.files = files;
@@ -125,7 +129,8 @@ public final class SegmentLog implements LogStorage {
     this.segments = new Segments(files, mark, opened, size, random);
     this.writer = new BatchWriter(index, segments);
     this.reader = new EntryReader(files, segments::find, index, segments.indexFiles());
-    this.cleaner = new LogCleaner(index, segments, writer, reader);
+    this.cleanerReads = cleanerReads;
+    this.cleaner = new LogCleaner(index, segments, writer, reader, cleanerReads);
     this.verifier =
         new SegmentVerifier(files, index, segments::find, opened.inUse(), opened.gaps());
   }
@@ -154,7 +159,12 @@ public final class SegmentLog implements LogStorage {
    */
   public static SegmentLog open(Path directory, LongSupplier reservedBytes) throws IOException {
     SegmentLog log = FileErrors.explaining(
-        directory, () -> open(DirectoryFiles.open(directory, reservedBytes), SEGMENT_BYTES));
+        directory,
+        () -> openUnverified(
+            DirectoryFiles.open(directory, reservedBytes),
+            SegmentSize.of(SEGMENT_BYTES),
+            new SecureRandom(),
+            new CleanerThread()));
     try {
       log.verifier.start();
       return log;
@@ -193,10 +203,16 @@ public final class SegmentLog implements LogStorage {
 
   static SegmentLog openUnverified(LogFiles files, SegmentSize size, RandomGenerator random)
       throws IOException {
+    return openUnverified(files, size, random, Runnable::run);
+  }
+
+  static SegmentLog openUnverified(
+      LogFiles files, SegmentSize size, RandomGenerator random, Executor cleanerReads)
+      throws IOException {
     try {
       AcknowledgedMark mark = AcknowledgedMark.open(files);
       try {
-        return new SegmentLog(files, mark, OpenedLog.open(files, mark), size, random);
+        return new SegmentLog(files, mark, OpenedLog.open(files, mark), size, random, cleanerReads);
       } catch (IOException | RuntimeException | Error e) {
         try (mark) {
           throw e;
@@ -249,7 +265,7 @@ public final class SegmentLog implements LogStorage {
       if (index.log(group) != null) {
         change(() -> {
           writer.remove(group);
-          cleaner.afterWrite(0);
+          cleaner.afterWrite(List.of(), 0);
         });
       }
     } finally {
@@ -283,7 +299,7 @@ public final class SegmentLog implements LogStorage {
       List<Step> steps = new ArrayList<>(LogOutline.steps(batch, index::log));
       steps.removeIf(SegmentLog::isEmpty);
       if (!steps.isEmpty() || !changed.isEmpty()) {
-        change(() -> cleaner.afterWrite(writer.append(steps, changed)));
+        change(() -> cleaner.afterWrite(batch, writer.append(steps, changed)));
       }
     } finally {
       writing.unlock();
@@ -418,6 +434,9 @@ public final class SegmentLog implements LogStorage {
   private boolean tryLock(Duration patience) throws IOException {
     try {
       verifier.stop(patience);
+      if (cleanerReads instanceof CleanerThread thread) {
+        thread.stop(patience);
+      }
       return writing.tryLock(patience.toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

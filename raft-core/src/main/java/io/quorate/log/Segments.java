@@ -59,6 +59,7 @@ final class Segments implements AutoCloseable {
   private final LogIndex index;
   private final long segmentBytes;
   private final FreeFiles free;
+  private final FreeFiles rescue;
   private final DiskSpaceCheck room;
   private final RandomGenerator random;
   private final ByteBuffer buffer;
@@ -100,34 +101,37 @@ final class Segments implements AutoCloseable {
     this.index = opened.index();
     this.segmentBytes = size.bytes();
     this.free = new FreeFiles(files, segmentBytes / 16, segmentBytes / 4 * 5);
+    this.rescue = new FreeFiles(files, segmentBytes / 16, segmentBytes / 4 * 5);
     this.room = new DiskSpaceCheck(files, free, segmentBytes);
     this.random = random;
     this.buffer = ByteBuffer.allocateDirect((int) Math.min(MAX_BUFFER_BYTES, segmentBytes));
     this.newest = opened.newest();
     this.nextBatch = opened.nextBatch();
     this.inUse = new SegmentList(files, opened);
-    this.missing = new MissingFiles(files, mark, inUse, free);
+    this.missing = new MissingFiles(files, mark, inUse, List.of(free, rescue));
     this.spare = new SpareFile(
         free,
+        rescue,
+        inUse,
         room,
         missing,
         () -> SegmentHeader.maxBytes(inUse.all().size()) + opened.index().stateBytes(),
         random);
     spare.measureState();
-    for (SegmentName segment : opened.unneeded()) {
-      free.add(segment);
-    }
+    spare.adopt(opened.unneeded());
     room.check();
     this.indexFiles = new IndexFiles(
         files, opened.older(), size.hasIndexFile(), CleaningCutoff.spareBytes(segmentBytes));
     indexFiles.deleteOrphans();
     SegmentEnd end = opened.end();
-    SegmentAppender first = end == null ? start(fromFirstEntry()) : resume(end);
+    FreeFiles source = canRescue() && !free.hasSpare() ? rescue : free;
+    SegmentAppender first = end == null ? start(source, fromFirstEntry()) : resume(end);
     if (first == null) {
       throw new FileSystemException(files.path(""), null, "Too many open files");
     }
     this.appender = first;
     spare.ensure();
+    spare.ensureRescue();
   }
 
   private SegmentAppender resume(SegmentEnd end) throws IOException {
@@ -142,10 +146,11 @@ final class Segments implements AutoCloseable {
    * Starts a new segment with the state of each group, and frees the segments that are not kept.
    * Returns null if descriptors are lacking.
    */
-  private @Nullable SegmentAppender start(LongPredicate isKept) throws IOException {
+  private @Nullable SegmentAppender start(FreeFiles source, LongPredicate isKept)
+      throws IOException {
     SegmentName name =
         postponed != null ? postponed : new SegmentName(newest + 1, random.nextLong() | 1);
-    OpenLogFile file = free.open(name, room.wasFull());
+    OpenLogFile file = source.open(name, room.wasFull());
     postponed = file == null ? name : null;
     if (file == null) {
       return null;
@@ -209,11 +214,16 @@ final class Segments implements AutoCloseable {
 
   /**
    * Starts a batch with about this size and this number of writes. It goes into the spare file if
-   * other programs have taken the space.
+   * other programs have taken the space. If that is used up, even the rescue file is better than a
+   * failed write.
    */
   RecordWriter begin(long bytes, int writes) throws IOException {
-    if (!makeRoom(bytes, writes) && free.hasSpare()) {
-      roll();
+    if (!makeRoom(bytes, writes)) {
+      if (free.hasSpare()) {
+        roll();
+      } else if (canRescue()) {
+        rollToFree();
+      }
     }
     return beginInNewest();
   }
@@ -271,10 +281,11 @@ final class Segments implements AutoCloseable {
    * full disk also gets back the space of the free files.
    */
   void freeAllUnneeded() throws IOException {
-    if ((unneeded() > 0 || missing.contains(newest)) && hasSpaceToRoll()) {
-      roll();
+    if (unneeded() > 0 || missing.contains(newest)) {
+      rollToFree();
     }
     spare.shrinkIfFull();
+    spare.ensureRescue();
   }
 
   /** Frees the segments without entries between the others, if the disk is full. */
@@ -285,8 +296,8 @@ final class Segments implements AutoCloseable {
     Set<Long> needed = index.segmentsWithEntries();
     boolean isAnyFree = inUse.all().stream()
         .anyMatch(segment -> segment.number() < newest && !needed.contains(segment.number()));
-    if (isAnyFree && hasSpaceToRoll()) {
-      roll(needed::contains);
+    if (isAnyFree) {
+      rollToFree(needed::contains);
     }
   }
 
@@ -298,11 +309,38 @@ final class Segments implements AutoCloseable {
     return !room.wasFull() || free.hasSpare() || room.suffices(free.spareBytes());
   }
 
+  private boolean canRescue() {
+    return room.wasFull() && rescue.hasSpare();
+  }
+
   /** Continues in a new segment. */
   void roll() throws IOException {
+    LongPredicate isKept = usuallyKept();
+    if (prepareRoll() && spare.provideForSegment()) {
+      continueIn(start(free, isKept));
+    }
+  }
+
+  /** Continues in a new segment that frees others, and so may use the rescue file. */
+  void rollToFree() throws IOException {
+    rollToFree(usuallyKept());
+  }
+
+  private void rollToFree(LongPredicate isKept) throws IOException {
+    if (!prepareRoll()) {
+      return;
+    }
+    if (canRescue()) {
+      continueIn(start(rescue, isKept));
+    } else if (hasSpaceToRoll() && spare.provideForSegment()) {
+      continueIn(start(free, isKept));
+    }
+  }
+
+  private LongPredicate usuallyKept() {
     // A gap needs a newer format. So the first one waits until the disk is full.
     boolean allowsGaps = inUse.hasGaps() && room.isShortAfter(0);
-    roll(allowsGaps ? index.segmentsWithEntries()::contains : fromFirstEntry());
+    return allowsGaps ? index.segmentsWithEntries()::contains : fromFirstEntry();
   }
 
   private LongPredicate fromFirstEntry() {
@@ -310,15 +348,19 @@ final class Segments implements AutoCloseable {
     return number -> number >= first;
   }
 
-  private void roll(LongPredicate isKept) throws IOException {
+  /** Looks at the files and the space. Returns whether a new segment may begin. */
+  private boolean prepareRoll() throws IOException {
     missing.find();
     if (!isInPlace()) {
       // The directory is gone or belongs to another log. The open file still takes the writes.
-      return;
+      return false;
     }
     spare.measureState();
     room.check();
-    SegmentAppender next = spare.provideForSegment() ? start(isKept) : null;
+    return true;
+  }
+
+  private void continueIn(@Nullable SegmentAppender next) throws IOException {
     if (next != null) {
       SegmentAppender full = appender;
       appender = next;

@@ -5,16 +5,32 @@ import io.quorate.log.files.DiskSpaceCheck;
 import io.quorate.log.files.FreeFiles;
 import io.quorate.log.files.SegmentName;
 import io.quorate.log.recovery.MissingFiles;
+import io.quorate.log.recovery.SegmentList;
 import java.io.IOException;
+import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
-/** The decision when the spare file among the {@link FreeFiles} is created, grows and shrinks. */
+/**
+ * The decision when the spare file among the {@link FreeFiles} is created, grows and shrinks.
+ *
+ * <p>The write that finds no space uses that file up, before any group has compacted its log. But
+ * only a new segment frees old ones. So a second file, the <i>rescue file</i>, waits for that
+ * segment.
+ */
 final class SpareFile {
   /** Number of times that the log measures its state while it fills a segment. */
   private static final int MEASUREMENTS = 128;
 
+  /** Size of the segments from which they are worth a rescue file, as a multiple of its size. */
+  private static final int RESCUE_FACTOR = 4;
+
+  /** No segment has this number, so the next process knows that such a file is free. */
+  private static final long SPARE_NUMBER = 0;
+
   private final FreeFiles free;
+  private final FreeFiles rescue;
+  private final SegmentList inUse;
   private final DiskSpaceCheck room;
   private final MissingFiles missing;
   private final LongSupplier stateBytes;
@@ -26,19 +42,53 @@ final class SpareFile {
   /**
    * Creates the decision.
    *
+   * @param rescue list that holds only the rescue file
    * @param stateBytes returns the size of the state with which the next segment would begin
    */
   SpareFile(
       FreeFiles free,
+      FreeFiles rescue,
+      SegmentList inUse,
       DiskSpaceCheck room,
       MissingFiles missing,
       LongSupplier stateBytes,
       RandomGenerator random) {
     this.free = free;
+    this.rescue = rescue;
+    this.inUse = inUse;
     this.room = room;
     this.missing = missing;
     this.stateBytes = stateBytes;
     this.random = random;
+  }
+
+  /** Takes over the free files of the previous process. */
+  void adopt(List<SegmentName> unneeded) throws IOException {
+    boolean needsRescue = isRescueWorthwhile();
+    for (SegmentName file : unneeded) {
+      if (needsRescue && file.number() == SPARE_NUMBER) {
+        rescue.add(file);
+        needsRescue = false;
+      } else {
+        free.add(file);
+      }
+    }
+  }
+
+  private boolean isRescueWorthwhile() {
+    return inUse.totalBytes() >= RESCUE_FACTOR * rescue.spareBytes();
+  }
+
+  /** Creates or enlarges the rescue file if that is necessary and leaves space for other writes. */
+  void ensureRescue() throws IOException {
+    long bytes = rescue.missingSpareBytes();
+    if (bytes > 0
+        && isRescueWorthwhile()
+        && missing.isInPlace()
+        && room.hasSpaceFor(2 * bytes)
+        && (isStateSmall() || !room.isShortAfter(bytes))) {
+      rescue.ensureSpare(spareName());
+    }
   }
 
   /** Provides a spare file that is large enough, so that the log can continue on a full disk. */
@@ -48,9 +98,13 @@ final class SpareFile {
     }
   }
 
-  /** The spare file for a very large state would keep a small disk full for ever. */
   private boolean isDueOnFullDisk() {
-    return !free.hasSpare() && free.spareBytes() <= room.segmentBytes() / 8;
+    return !free.hasSpare() && isStateSmall();
+  }
+
+  /** A file for a very large state would keep a small disk full for ever. */
+  private boolean isStateSmall() {
+    return free.spareBytes() <= room.segmentBytes() / 8;
   }
 
   /**
@@ -66,10 +120,12 @@ final class SpareFile {
 
   void measureState() {
     unmeasuredBytes = 0;
-    free.onStateMeasured(stateBytes.getAsLong());
+    long bytes = stateBytes.getAsLong();
+    free.onStateMeasured(bytes);
+    rescue.onStateMeasured(bytes);
   }
 
-  /** Lets the spare file follow the state, which grows with new groups and control entries. */
+  /** Lets both files follow the state, which grows with new groups and control entries. */
   void afterWrite(long writtenBytes) throws IOException {
     unmeasuredBytes += writtenBytes;
     if (unmeasuredBytes >= room.segmentBytes() / MEASUREMENTS) {
@@ -78,6 +134,7 @@ final class SpareFile {
         room.check();
         ensure();
       }
+      ensureRescue();
     }
   }
 
@@ -100,7 +157,6 @@ final class SpareFile {
   }
 
   private SegmentName spareName() {
-    // No segment has this number, so the next process knows that the file is free.
-    return new SegmentName(0, random.nextLong() | 1);
+    return new SegmentName(SPARE_NUMBER, random.nextLong() | 1);
   }
 }

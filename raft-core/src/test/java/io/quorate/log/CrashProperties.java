@@ -10,7 +10,9 @@ import io.quorate.model.GroupId;
 import io.quorate.spi.LogWrite;
 import java.io.IOException;
 import java.security.SecureRandom;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Queue;
 import java.util.SplittableRandom;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Label;
@@ -37,6 +39,7 @@ class CrashProperties {
     private final FaultyDisk disk;
     private final RandomBatches batches;
     private final SegmentSize size;
+    private final Queue<Runnable> cleanerReads = new ArrayDeque<>();
     private ModelLog expected = ModelLog.EMPTY;
     private SegmentLog storage;
 
@@ -51,6 +54,7 @@ class CrashProperties {
     void run() throws IOException {
       for (int step = 0; step < STEPS; step++) {
         planFault();
+        perhapsRead();
         List<LogWrite> batch = batches.next(expected);
         ModelLog next = expected.after(batch);
         try {
@@ -72,6 +76,13 @@ class CrashProperties {
           assertThatThrownBy(() -> storage.write(batch)).isInstanceOf(IOException.class);
           restart(next);
         }
+      }
+    }
+
+    /** Lets a read of the cleaner end now, or only after further writes. */
+    private void perhapsRead() {
+      if (!cleanerReads.isEmpty() && random.nextBoolean()) {
+        cleanerReads.remove().run();
       }
     }
 
@@ -101,11 +112,15 @@ class CrashProperties {
     private SegmentLog open() throws IOException {
       while (true) {
         LogFiles files = disk.start();
+        cleanerReads.clear();
         if (random.nextInt(3) == 0) {
           disk.crashAfter(random.nextInt(30));
         }
         try {
-          SegmentLog opened = SegmentLog.openUnverified(files, size, new SecureRandom());
+          SegmentLog opened = SegmentLog.openUnverified(files, size, new SecureRandom(), read -> {
+            cleanerReads.add(read);
+            perhapsRead();
+          });
           disk.crashAfter(Integer.MAX_VALUE);
           opened.limitIndex(random.nextBoolean() ? 0 : Long.MAX_VALUE);
           opened.verify();

@@ -40,7 +40,7 @@ class DirectoryChangesTest {
     return SegmentLog.open(DirectoryFiles.open(directory, () -> 0), SEGMENT_BYTES);
   }
 
-  /** Returns the spare file, and then the segments in order. */
+  /** Returns the spare file and the rescue file, and then the segments in order. */
   private List<Path> segments() throws IOException {
     try (Stream<Path> files = Files.list(directory)) {
       return files.filter(file -> file.toString().endsWith(".log")).sorted().toList();
@@ -87,7 +87,7 @@ class DirectoryChangesTest {
   void deletedSegment(boolean isNewest) throws IOException {
     try (SegmentLog storage = open()) {
       fill(storage, 1, 12);
-      Path deleted = segments().get(isNewest ? segments().size() - 1 : 1);
+      Path deleted = segments().get(isNewest ? segments().size() - 1 : 2);
       Files.delete(deleted);
       assertThat(storage.missingFile()).contains(deleted.toString());
       storage.write(List.of(moveBase(12)));

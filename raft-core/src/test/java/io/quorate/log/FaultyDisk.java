@@ -35,6 +35,7 @@ final class FaultyDisk {
   private long freeBytes = Long.MAX_VALUE;
   private long checksUntilFilled = Long.MAX_VALUE;
   private long totalBytes = Long.MAX_VALUE;
+  private long reservedBytes;
   private long readBytes;
   private long reads;
   private Hook beforeSync = () -> {};
@@ -114,6 +115,11 @@ final class FaultyDisk {
   /** Limits the size of all files together, also for later processes. */
   void limitTotalBytes(long bytes) {
     totalBytes = bytes;
+  }
+
+  /** Sets the space that the server needs for its next snapshot. */
+  void reserve(long bytes) {
+    reservedBytes = bytes;
   }
 
   long reads() {
@@ -255,7 +261,7 @@ final class FaultyDisk {
 
     @Override
     public long reservedBytes() {
-      return 0;
+      return reservedBytes;
     }
 
     @Override

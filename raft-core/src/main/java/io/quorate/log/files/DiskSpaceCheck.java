@@ -30,6 +30,9 @@ public final class DiskSpaceCheck {
    */
   private volatile long reservedBytes;
 
+  /** The part of {@link #reservedBytes} that is for other files. */
+  private long otherFilesBytes;
+
   /** Space for the log at the last check. It is negative if the other files need more. */
   private long usableBytes;
 
@@ -47,7 +50,8 @@ public final class DiskSpaceCheck {
   /** Checks how much space there is, and how much of it other files need. */
   public void check() throws IOException {
     long excess = Math.max(0, 2 * free.stateBytes() - segmentBytes);
-    reservedBytes = Math.min(files.reservedBytes(), Long.MAX_VALUE - excess) + excess;
+    otherFilesBytes = Math.min(files.reservedBytes(), Long.MAX_VALUE - excess);
+    reservedBytes = otherFilesBytes + excess;
     checkSpace();
   }
 
@@ -101,9 +105,18 @@ public final class DiskSpaceCheck {
     return usable - reservedBytes - MIN_SEGMENTS * segmentBytes;
   }
 
-  /** Returns whether the newest file could grow by this number of bytes at the last check. */
+  /**
+   * Returns whether the files could grow by this number of bytes at the last check. A full log may
+   * use the space of the other files, because it takes no new commands, and must write to free its
+   * segments.
+   */
   public boolean suffices(long bytes) {
-    return bytes <= usableBytes;
+    return bytes <= usableBytes + (full ? otherFilesBytes : 0);
+  }
+
+  /** Returns whether the space {@link #suffices} together with that of the free files. */
+  public boolean sufficesWithFreeFiles(long bytes) {
+    return suffices(bytes - free.surplusBytes());
   }
 
   /** Checks the space, and returns whether it suffices for this number of bytes. */
@@ -113,7 +126,7 @@ public final class DiskSpaceCheck {
   }
 
   /** Returns the space for new segments at the last check, including the free files. */
-  public long availableBytes() {
+  private long availableBytes() {
     // The limit prevents an overflow on a disk that claims endless space.
     return Math.min(usableBytes, Long.MAX_VALUE / 2) + free.surplusBytes();
   }

@@ -41,8 +41,10 @@ public final class EntryReader {
   /** Number of scanned bytes that cost the cleaner as much as one copied byte. */
   private static final int SCANNED_PER_COPIED_BYTE = 16;
 
-  /** Limit of the seeks of a read for which the writer does not wait. */
-  private static final long NOT_FOR_WRITER = Long.MAX_VALUE;
+  private enum Caller {
+    GROUP,
+    CLEANER
+  }
 
   private final LogFiles files;
   private final LongFunction<@Nullable SegmentName> segments;
@@ -69,25 +71,21 @@ public final class EntryReader {
    * Entries that were read for the cleaner.
    *
    * @param scanCost work for the scans of segments without extents, in bytes of a copy
-   * @param seeks number of separate places that were read
    */
-  public record Piece(List<LogEntry> entries, long scanCost, long seeks) {}
+  public record Piece(List<LogEntry> entries, long scanCost) {}
 
   /** Entries that were read for one call. */
   private static final class Result {
     private final List<LogEntry> entries = new ArrayList<>();
     private final long maxBytes;
     private final boolean delaysWriter;
-    private final long maxSeeks;
-    private long seeks;
     private long next;
     private long bytes;
     private boolean isFull;
     private long scanCost;
 
-    Result(long from, long maxBytes, long maxSeeks) {
-      this.delaysWriter = maxSeeks != NOT_FOR_WRITER;
-      this.maxSeeks = maxSeeks;
+    Result(long from, long maxBytes, Caller caller) {
+      this.delaysWriter = caller == Caller.CLEANER;
       this.next = from;
       this.maxBytes = maxBytes;
     }
@@ -108,25 +106,24 @@ public final class EntryReader {
   }
 
   /**
-   * Reads entries while the writer waits. This builds no index file, and ends after the run with
-   * which the cost of its scans reaches {@code maxBytes}, or its seeks reach {@code maxSeeks}.
+   * Reads entries for which the writer may wait. This builds no index file, and ends after the run
+   * with which the cost of its scans reaches {@code maxBytes}.
    */
-  public Piece readPiece(GroupId group, long from, long through, long maxBytes, int maxSeeks)
-      throws IOException {
-    Result result = read(group, from, through, maxBytes, maxSeeks);
-    return new Piece(result.entries, result.scanCost, result.seeks);
+  public Piece readPiece(GroupId group, long from, long through, long maxBytes) throws IOException {
+    Result result = read(group, from, through, maxBytes, Caller.CLEANER);
+    return new Piece(result.entries, result.scanCost);
   }
 
   /** See {@link io.quorate.spi.LogStorage#entries}. */
   public List<LogEntry> read(GroupId group, long from, long through, long maxBytes)
       throws IOException {
-    return read(group, from, through, maxBytes, NOT_FOR_WRITER).entries;
+    return read(group, from, through, maxBytes, Caller.GROUP).entries;
   }
 
-  private Result read(GroupId group, long from, long through, long maxBytes, long maxSeeks)
+  private Result read(GroupId group, long from, long through, long maxBytes, Caller caller)
       throws IOException {
     while (true) {
-      Result result = new Result(from, maxBytes, maxSeeks);
+      Result result = new Result(from, maxBytes, caller);
       Run run = index.run(group, from, through);
       try (OpenSegment open = new OpenSegment(files, index, indexFiles, group)) {
         for (Run next = run; next != null; next = next(group, run, result, through)) {
@@ -146,10 +143,7 @@ public final class EntryReader {
 
   private @Nullable Run next(GroupId group, Run run, Result result, long through) {
     boolean hasScannedEnough = result.delaysWriter && result.scanCost >= result.maxBytes;
-    return result.isFull
-            || result.next > through
-            || hasScannedEnough
-            || result.seeks >= result.maxSeeks
+    return result.isFull || result.next > through || hasScannedEnough
         ? null
         : index.continueRun(group, run, result.next, through);
   }
@@ -225,7 +219,6 @@ public final class EntryReader {
 
     /** Reads records until one is not whole. Returns the offset at which it has stopped. */
     long read(long start, long end) throws IOException {
-      result.seeks++;
       records.readAheadTo(end);
       long offset = start;
       while (offset < end && wantsMore()) {

@@ -78,8 +78,10 @@ public final class GroupLog {
    * Entries that the cleaner copies at once.
    *
    * @param cost work for the copy in bytes, at least about the size of the entries
+   * @param log see {@link Run}
+   * @param cuts see {@link Run}
    */
-  public record Stretch(long from, long through, long cost) {}
+  public record Stretch(long from, long through, long cost, GroupLog log, long cuts) {}
 
   /**
    * The last runs of a log.
@@ -234,7 +236,7 @@ public final class GroupLog {
    * @param pieceBytes cost of the largest piece that the cleaner copies
    */
   Stretch nextToCopy(long budget, long pieceBytes) {
-    long from = (copy == null ? log.base().lastIncluded().index() : copiedThrough) + 1;
+    long from = firstUncopied();
     // Each piece is followed by all anchors and control entries, which must not be most of it.
     long limit = Math.max(budget, Math.max(4L * anchors.bytes(), StateFormat.size(log)));
     long leastCost = Math.max(limit, pieceBytes) / MAX_RUNS_IN_PIECE;
@@ -248,7 +250,19 @@ public final class GroupLog {
       cost += Math.max((long) Math.ceil(entries * entryBytes), leastCost);
       through += entries;
     }
-    return new Stretch(from, through, FRAME_BYTES + cost);
+    return new Stretch(from, through, FRAME_BYTES + cost, this, cuts);
+  }
+
+  private long firstUncopied() {
+    return (copy == null ? log.base().lastIncluded().index() : copiedThrough) + 1;
+  }
+
+  /**
+   * Returns whether an earlier stretch still continues the copy. After a truncation or a removal of
+   * the group, its indexes may belong to other entries, which the copy would replace with old ones.
+   */
+  boolean isNextToCopy(Stretch stretch) {
+    return this == stretch.log() && cuts == stretch.cuts() && stretch.from() == firstUncopied();
   }
 
   /** Returns about the cost of the stretches that the copy lacks; see {@link #nextToCopy}. */

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The index files of the segments; see {@link ExtentFile}. They are a cache. Nobody syncs them,
  * their errors never stop the log, and a read that needs one builds it from the segment. The
- * cleaner never does, because the writer would wait for the scan.
+ * cleaner never does, because the writer might wait for the scan.
  *
  * <p>Any thread may call the methods.
  */

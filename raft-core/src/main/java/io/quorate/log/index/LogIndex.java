@@ -15,16 +15,20 @@ import io.quorate.spi.LogWrite;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The durable logs of all groups. Any thread may use it. */
 public final class LogIndex {
+  /** Share of the average size below which a log is small. */
+  private static final double SMALL_SHARE = 1.0 / 8;
+
   private final Map<GroupId, GroupLog> groups = new TreeMap<>();
   private final Map<GroupId, Bytes> facts = new TreeMap<>();
 
@@ -170,31 +174,33 @@ public final class LogIndex {
     return segments;
   }
 
-  /** Returns the size of the logs that begin in each segment, and reach at least this one. */
-  public synchronized Map<Long, Long> liveBytesByFirstSegment(long reached) {
-    Map<Long, Long> bytes = new HashMap<>();
-    for (GroupLog group : groups.values()) {
-      if (group.reaches(reached)) {
-        bytes.merge(group.firstSegment(0), group.liveBytes(), Long::sum);
-      }
-    }
-    return bytes;
+  /** Returns the size of the logs that begin in each segment. */
+  public synchronized Map<Long, Long> liveBytesByFirstSegment() {
+    return bytesByFirstSegment(reaching(0));
+  }
+
+  /**
+   * Returns the size of the busy logs that begin in each segment. They reach at least this segment,
+   * and are not small among those that do.
+   */
+  public synchronized Map<Long, Long> busyBytesByFirstSegment(long reached) {
+    double average = reaching(reached).mapToLong(GroupLog::liveBytes).average().orElse(0);
+    return bytesByFirstSegment(
+        reaching(reached).filter(log -> log.liveBytes() >= SMALL_SHARE * average));
+  }
+
+  private Stream<GroupLog> reaching(long segment) {
+    return groups.values().stream().filter(log -> log.reaches(segment));
+  }
+
+  private static Map<Long, Long> bytesByFirstSegment(Stream<GroupLog> logs) {
+    return logs.collect(
+        Collectors.toMap(log -> log.firstSegment(0), GroupLog::liveBytes, Long::sum));
   }
 
   /** Returns about how many bytes a copy of all entries needs. */
-  public synchronized long liveBytes() {
-    return liveBytesByFirstSegment(0).values().stream()
-        .mapToLong(Long::longValue)
-        .sum();
-  }
-
-  /** Returns the largest share of one group in the {@link #liveBytes}. */
-  public synchronized long largestLogBytes() {
-    return groups.values().stream()
-        .filter(log -> log.reaches(0))
-        .mapToLong(GroupLog::liveBytes)
-        .max()
-        .orElse(0);
+  private long liveBytes() {
+    return reaching(0).mapToLong(GroupLog::liveBytes).sum();
   }
 
   /** Returns the groups that have entries before this segment, the oldest first. */
@@ -247,9 +253,9 @@ public final class LogIndex {
     return of(group).copyCost(pieceBytes);
   }
 
-  /** Returns the {@link #copyCost} of all groups. */
-  public synchronized long copyCostOfAll(long pieceBytes) {
-    return groups.values().stream().mapToLong(log -> log.copyCost(pieceBytes)).sum();
+  /** See {@link GroupLog#isNextToCopy}. */
+  public synchronized boolean isNextToCopy(GroupId group, Stretch stretch) {
+    return of(group).isNextToCopy(stretch);
   }
 
   /** See {@link GroupLog#addToCopy}. */

@@ -26,7 +26,7 @@ public final class MissingFiles {
   private final LogFiles files;
   private final AcknowledgedMark mark;
   private final SegmentList inUse;
-  private final FreeFiles free;
+  private final List<FreeFiles> free;
 
   /** The directory contains the open mark, so it is the one that the log has opened. */
   private boolean isInPlace = true;
@@ -41,7 +41,8 @@ public final class MissingFiles {
 
   private @Nullable SegmentName newest;
 
-  public MissingFiles(LogFiles files, AcknowledgedMark mark, SegmentList inUse, FreeFiles free) {
+  public MissingFiles(
+      LogFiles files, AcknowledgedMark mark, SegmentList inUse, List<FreeFiles> free) {
     this.files = files;
     this.mark = mark;
     this.inUse = inUse;
@@ -68,7 +69,7 @@ public final class MissingFiles {
       Set<String> names = new HashSet<>(files.names());
       isInPlace = names.contains(AcknowledgedMark.FILE) && mark.isIn(files);
       if (isInPlace) {
-        free.keepOnly(names);
+        free.forEach(each -> each.keepOnly(names));
         List<SegmentName> missing = new ArrayList<>();
         for (SegmentName segment : inUse.all()) {
           if (!names.contains(segment.toString()) || isReplaced(segment)) {

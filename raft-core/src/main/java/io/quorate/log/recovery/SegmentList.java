@@ -70,6 +70,11 @@ public final class SegmentList {
     fileBytes.put(number, bytes);
   }
 
+  /** Returns the size of all files. */
+  public long totalBytes() {
+    return fileBytes.values().stream().mapToLong(Long::longValue).sum();
+  }
+
   /** Returns the sizes of the files by their numbers, from this segment on. */
   public Map<Long, Long> fileBytesFrom(long first) {
     return new TreeMap<>(fileBytes).tailMap(first);

@@ -43,8 +43,9 @@ import java.util.stream.Stream;
  * adaptive policy does, and with {@code -Dsnapshots=none} no group compacts.
  *
  * <p><i>Live bytes</i> are the records of the entries that the log must hold, as they were first
- * written. The counters are those of the calling thread, so they leave out the verifier. The
- * program creates a new directory in the given one, and deletes it at the end.
+ * written. While the groups write, all threads count, and only the cleaner reads. The later reads
+ * count only the calling thread, which leaves out the verifier. The program creates a new directory
+ * in the given one, and deletes it at the end.
  */
 public final class LogCosts {
   private static final int COMMANDS_IN_BATCH = 50;
@@ -62,8 +63,12 @@ public final class LogCosts {
   private long maxHeap;
   private long maxState;
   private long maxFiles;
+  private long cleanerBytes;
 
-  /** Largest share that the files have taken of four times the live bytes and 700 MiB. */
+  /** Number of bytes that the measurements themselves have read. */
+  private long measuringBytes;
+
+  /** Largest share that the files have taken of ten times the live bytes and 700 MiB. */
   private double maxShare;
 
   private LogCosts(Path directory, int groups) {
@@ -98,7 +103,8 @@ public final class LogCosts {
       System.out.printf(
           Locale.ROOT,
           "%d groups, %d commands, %.0f MB live | read for a live byte: restart %.2f,"
-              + " catch-up %.2f | written for a command: %d B | heap %.2f MB of %.2f"
+              + " catch-up %.2f | written for a command: %d B"
+              + " | read for copies: %.0f MB | heap %.2f MB of %.2f"
               + " | files %d MiB, %.2f of the bound | state %.2f MB%n",
           last.length,
           commands,
@@ -106,6 +112,7 @@ public final class LogCosts {
           opening + read(log, toRead, 4_096),
           read(log, Math.min(toRead, 10), 64),
           written / commands,
+          cleanerBytes / 1e6,
           maxHeap / 1e6,
           MEMORY_BYTES / 16e6,
           maxFiles >> 20,
@@ -127,18 +134,22 @@ public final class LogCosts {
   /** Writes the log. Returns the number of written bytes. */
   private long write(long commands) throws IOException {
     try (SegmentLog log = open()) {
-      long before = counter("wchar");
+      long before = counter("self", "wchar");
+      long readBefore = counter("self", "rchar");
       long batches = commands / COMMANDS_IN_BATCH;
       for (long batch = 1; batch <= batches; batch++) {
         log.write(nextBatch());
         if (batch % 500 == 0 || batch == batches) {
+          measuringBytes -= counter("rchar");
           measureFiles();
+          measuringBytes += counter("rchar");
         }
         if (batch % Math.max(1, batches / SAMPLES) == 0) {
           maxHeap = Math.max(maxHeap, heap());
         }
       }
-      return counter("wchar") - before;
+      cleanerBytes = counter("self", "rchar") - readBefore - measuringBytes;
+      return counter("self", "wchar") - before;
     }
   }
 
@@ -200,7 +211,7 @@ public final class LogCosts {
     List<Path> files = files();
     long bytes = files.stream().mapToLong(file -> file.toFile().length()).sum();
     maxFiles = Math.max(maxFiles, bytes);
-    maxShare = Math.max(maxShare, bytes / (4 * liveBytes(last.length) + (700 << 20)));
+    maxShare = Math.max(maxShare, bytes / (10 * liveBytes(last.length) + (700 << 20)));
     Path newest = files.stream()
         .filter(file -> file.toString().endsWith(".log"))
         .max(Comparator.naturalOrder())
@@ -236,7 +247,11 @@ public final class LogCosts {
   }
 
   private static long counter(String name) throws IOException {
-    return Files.readAllLines(Path.of("/proc/thread-self/io")).stream()
+    return counter("thread-self", name);
+  }
+
+  private static long counter(String owner, String name) throws IOException {
+    return Files.readAllLines(Path.of("/proc", owner, "io")).stream()
         .filter(line -> line.startsWith(name + ": "))
         .mapToLong(line -> Long.parseLong(line.substring(name.length() + 2)))
         .sum();

@@ -14,13 +14,17 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The log of 100 busy groups, after truncations, deleted groups and a kill during a merge. */
 class BusyLogRollbackTest {
-  @Test
-  @DisplayName("preview 4 reads, continues and cleans today's log, and today's code opens it again")
-  void rollsBackAndForth(@TempDir(cleanup = ON_SUCCESS) Path directory) throws Exception {
-    Jars release = Jars.of(ReleaseRow.named("preview-4"));
+  @ParameterizedTest
+  @ValueSource(strings = {"preview-4", "preview-5"})
+  @DisplayName("a release reads, continues and cleans today's log, and today's code opens it again")
+  void rollsBackAndForth(String name, @TempDir(cleanup = ON_SUCCESS) Path directory)
+      throws Exception {
+    Jars release = Jars.of(ReleaseRow.named(name));
     Path classes = release.compile(BusyLog.class, directory.resolve("classes"));
     Jars today = Jars.today().with(classes);
 

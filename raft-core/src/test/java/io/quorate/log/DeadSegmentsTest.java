@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.log;
+
+import static io.quorate.log.CheckedLog.LARGE;
+import static io.quorate.log.CheckedLog.SEGMENT;
+import static io.quorate.log.CheckedLog.SMALL;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A log frees its dead segments on a disk that another program has filled. */
+class DeadSegmentsTest {
+  private static final int RESERVE = 3 * SEGMENT;
+
+  private static void grow(CheckedLog log) throws IOException {
+    log.append(LARGE, 10, SEGMENT * 3 / 4);
+  }
+
+  /** Leaves so much space, and writes until the log has noticed it. */
+  private static void fillDisk(CheckedLog log, long leftBytes) throws IOException {
+    log.disk.limitTotalBytes(log.disk.usedBytes() + leftBytes);
+    while (log.storage().hasRoom()) {
+      log.append(LARGE, 1, 100);
+    }
+  }
+
+  private static void assertResumes(CheckedLog log) throws IOException {
+    log.reclaim();
+    // A disk with room keeps five free files.
+    assertThat(log.disk.usedBytes()).isLessThan(6 * SEGMENT);
+    assertThat(log.storage().hasRoom()).isTrue();
+  }
+
+  @ParameterizedTest(name = "{0} bytes left, restart: {1}, deletion: {2}")
+  @CsvSource({
+    "0, false, false",
+    "0, true, false",
+    "0, false, true",
+    "0, true, true",
+    "30000, false, false",
+    "30000, true, true"
+  })
+  @DisplayName("a log without entries shrinks and resumes, each time that its disk is full")
+  void shrinks(long leftBytes, boolean restarts, boolean deletes) throws IOException {
+    CheckedLog log = new CheckedLog(1);
+    log.disk.reserve(RESERVE);
+    for (int time = 0; time < 3; time++) {
+      log.disk.limitTotalBytes(Long.MAX_VALUE);
+      grow(log);
+      fillDisk(log, leftBytes);
+      if (restarts) {
+        log.recover();
+      }
+      if (deletes) {
+        log.remove(LARGE);
+      } else {
+        log.compact(LARGE, log.last(LARGE));
+      }
+      assertResumes(log);
+      assertThat(log.disk.usedBytes()).isLessThan(SEGMENT);
+    }
+    log.recover();
+  }
+
+  @Test
+  @DisplayName("the log goes on shrinking while the other program takes what it frees")
+  void hungryProgram() throws IOException {
+    CheckedLog log = new CheckedLog(1);
+    grow(log);
+    for (int base = 3; base < 10; base += 3) {
+      fillDisk(log, 0);
+      long before = log.disk.usedBytes();
+      log.compact(LARGE, base);
+      log.reclaim();
+      assertThat(log.disk.usedBytes()).isLessThan(before - SEGMENT);
+    }
+    log.recover();
+  }
+
+  @Test
+  @DisplayName("writes that exceed the spare file take the rescue file, and the power may fail")
+  void lastResort() throws IOException {
+    crashWithoutSpace(log -> log.append(LARGE, 12, 10));
+  }
+
+  @Test
+  @DisplayName("the reserve does not block the copy of a log with an entry in each segment")
+  void copiesIntoReserve() throws IOException {
+    CheckedLog log = new CheckedLog(1);
+    log.disk.reserve(RESERVE);
+    for (int segment = 0; segment < 10; segment++) {
+      log.append(LARGE, 1, SEGMENT * 3 / 4);
+      log.append(SMALL, 1, 10);
+    }
+    fillDisk(log, SEGMENT);
+    log.remove(LARGE);
+    assertResumes(log);
+    log.recover();
+  }
+
+  @Test
+  @DisplayName("without any space, the log frees the segments behind an idle group")
+  void freesGaps() throws IOException {
+    CheckedLog log = new CheckedLog(1);
+    log.append(SMALL, 1, 10);
+    grow(log);
+    fillDisk(log, 0);
+    log.remove(LARGE);
+    assertResumes(log);
+    log.recover();
+  }
+
+  @Test
+  @DisplayName("a log without spare files, as an older release leaves it, uses the reserve")
+  void withoutSpareFiles() throws IOException {
+    CheckedLog log = new CheckedLog(1);
+    grow(log);
+    log.disk.files().keySet().removeIf(name -> name.startsWith("0".repeat(16)));
+    FaultyDisk disk = FaultyDisk.with(log.disk.files(), new SplittableRandom(1));
+    disk.reserve(RESERVE);
+    disk.limitTotalBytes(disk.usedBytes() + SEGMENT / 8);
+    SegmentLog upgraded = SegmentLog.open(disk.start(), SEGMENT);
+    upgraded.remove(LARGE);
+    assertThat(upgraded.hasRoom()).isTrue();
+  }
+
+  @Test
+  @DisplayName("the power may fail at each step while the rescue file is created")
+  void powerFailsInCreation() throws IOException {
+    CheckedLog.crashEverywhere(log -> {}, log -> log.append(LARGE, 2, SEGMENT * 3 / 4), log -> {
+      grow(log);
+      fillDisk(log, 0);
+      log.remove(LARGE);
+      assertResumes(log);
+    });
+  }
+
+  @Test
+  @DisplayName("the power may fail at each step while the rescue file is used and replaced")
+  void powerFailsInUse() throws IOException {
+    crashWithoutSpace(log -> {
+      log.compact(LARGE, 5);
+      log.remove(LARGE);
+      log.reclaim();
+    });
+  }
+
+  /** A start after a torn write needs a further file, so it gets a small part of the reserve. */
+  private static void crashWithoutSpace(CheckedLog.Steps steps) throws IOException {
+    CheckedLog.crashEverywhere(
+        log -> {
+          log.disk.reserve(RESERVE);
+          grow(log);
+        },
+        log -> {
+          long total = log.disk.usedBytes();
+          try {
+            fillDisk(log, 0);
+            steps.run(log);
+          } finally {
+            log.disk.limitTotalBytes(total + SEGMENT / 4);
+          }
+        },
+        log -> {
+          log.remove(LARGE);
+          assertResumes(log);
+        });
+  }
+}
