@@ -68,17 +68,38 @@ final class CleaningCutoff {
     for (Map.Entry<Long, Long> file : files.entrySet()) {
       freed += file.getValue();
       cost += costs.getOrDefault(file.getKey(), 0L);
-      boolean fits =
-          cost == 0 || room.sufficesWithFreeFiles(cost + spareBytes(room.segmentBytes()));
-      if (candidates-- == 0 || !fits) {
+      if (candidates-- == 0) {
         break;
       }
-      if (freed - cost >= requiredGain(cost, room) && freed - 2 * cost > bestScore) {
+      if (fits(cost, freed, room)
+          && freed - cost >= requiredGain(cost, room)
+          && freed - 2 * cost > bestScore) {
         best = file.getKey() + 1;
         bestScore = freed - 2 * cost;
       }
     }
     return best;
+  }
+
+  private static boolean fits(long cost, long freed, DiskSpaceCheck room) {
+    long needed = cost + spareBytes(room.segmentBytes());
+    return cost == 0
+        || needed <= room.availableBytes()
+        || (mayUseReserve(cost, freed, room) && room.suffices(needed));
+  }
+
+  /** A full server is about to take snapshots, which a large copy would deprive of their space. */
+  private static boolean mayUseReserve(long cost, long freed, DiskSpaceCheck room) {
+    return cost <= room.segmentBytes() && freed >= 4 * cost;
+  }
+
+  /**
+   * Returns whether the copies for a cut may use the reserve for snapshots; see {@link #choose}.
+   */
+  static boolean mayUseReserve(
+      long cut, Map<Long, Long> files, Map<Long, Long> liveBytes, DiskSpaceCheck room) {
+    return mayUseReserve(
+        sum(new TreeMap<>(liveBytes).headMap(cut)), sum(new TreeMap<>(files).headMap(cut)), room);
   }
 
   private static long requiredGain(long cost, DiskSpaceCheck room) {

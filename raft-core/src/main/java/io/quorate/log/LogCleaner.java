@@ -69,6 +69,9 @@ final class LogCleaner {
    */
   private long cut;
 
+  /** The present cycle may take the space that a full disk has reserved for snapshots. */
+  private boolean mayUseReserve;
+
   /** Size of the needed segments at the beginning of the present cycle. */
   private long bytesBefore;
 
@@ -133,17 +136,25 @@ final class LogCleaner {
     if (!waiting.isEmpty()) {
       pace.onWritten(bytes);
       long share = pace.factor() * bytes;
+      long largest = largestPieceAfter(bytes);
       credit += share;
       while (credit > 0 && !waiting.isEmpty()) {
-        beginPiece(Math.max(smallPieceBytes, Math.min(Math.min(credit, share), pieceBytes)));
+        beginPiece(Math.max(smallPieceBytes, Math.min(Math.min(credit, share), largest)));
         credit -= writePiece();
         if (reading != null) {
           break;
         }
         hasCopiedSinceStep = pace.isSlow();
       }
-      credit = Math.min(credit, pieceBytes);
+      credit = Math.min(credit, largest);
     }
+  }
+
+  /** A write that waits for no read finds at most one piece, which must keep up with its size. */
+  private long largestPieceAfter(long writtenBytes) {
+    return pace.isSpaceShort()
+        ? pieceBytes
+        : Math.max(pieceBytes, Math.min(2 * writtenBytes, 4 * pieceBytes));
   }
 
   /** Returns the cost of the copies that the present cycle has still to write. */
@@ -188,7 +199,8 @@ final class LogCleaner {
       retry = beginRead(Map.of(unread.group(), unread.entries()), unread.maxBytes());
     }
     if (retry != null && canFinish(retry)) {
-      if (retry.finish() == null) {
+      Failure again = retry.finish();
+      if (again == null || again.areEntriesGone()) {
         unread = null;
         retryAt = 0;
         isFutile = false;
@@ -224,6 +236,8 @@ final class LogCleaner {
     } else if (!beginMerge()) {
       return;
     }
+    mayUseReserve =
+        CleaningCutoff.mayUseReserve(cut, segments.neededFiles(), live, segments.room());
     bytesBefore = segments.neededBytes();
     credit = 0;
     hasChanged = false;
@@ -260,8 +274,10 @@ final class LogCleaner {
   }
 
   private boolean canGoOn() throws IOException {
+    long spareBytes = CleaningCutoff.spareBytes(segments.capacity());
     return cut <= segments.newest()
-        && segments.room().hasSpaceFor(CleaningCutoff.spareBytes(segments.capacity()))
+        && segments.room().hasSpaceFor(spareBytes)
+        && (mayUseReserve || spareBytes <= segments.room().availableBytes())
         && (cut != CleaningCutoff.NONE || !segments.room().isShortAfter(0));
   }
 
@@ -327,7 +343,7 @@ final class LogCleaner {
    * Ends the cycle after a failed read. A damaged entry of one group must not stop the writes of
    * all groups. The more this cycle has copied in vain, the later the next one begins.
    */
-  private void giveUp(GroupId group, IOException failure) throws IOException {
+  private void giveUp(GroupId group, Exception failure) throws IOException {
     LOG.warn("{}", "the log cannot move the entries of " + group + ": " + failure.getMessage());
     long wasted = Math.max(0, segments.neededBytes() - bytesBefore);
     end();

@@ -28,7 +28,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class PieceRead implements Runnable {
   /** Entries that could not be read. */
-  record Failure(GroupId group, Stretch entries, long maxBytes, IOException cause) {}
+  record Failure(GroupId group, Stretch entries, long maxBytes, Exception cause) {
+    boolean areEntriesGone() {
+      return cause instanceof IllegalArgumentException;
+    }
+  }
 
   private final EntryReader reader;
   private final Map<GroupId, Stretch> wanted;
@@ -81,9 +85,7 @@ final class PieceRead implements Runnable {
       read.put(group, piece.entries());
       cost +=
           Math.max(stretch.cost(), EntryBlock.estimatedBytes(piece.entries())) + piece.scanCost();
-    } catch (IllegalArgumentException e) {
-      cost += stretch.cost(); // The log has removed these entries meanwhile.
-    } catch (IOException e) {
+    } catch (IOException | IllegalArgumentException e) {
       failure = new Failure(group, stretch, readBytes, e);
     }
   }

@@ -10,15 +10,21 @@ import io.quorate.log.files.DirectoryFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The groups write while another thread reads a piece for the cleaner. */
+@Tag("slow")
 class CleanerReadsTest {
   private static void beginCycle(CheckedLog log) throws IOException {
     log.append(SMALL, 4, 10);
@@ -93,6 +99,28 @@ class CleanerReadsTest {
     }
     assertFirstSegmentIsFree(log);
     log.recover();
+  }
+
+  @Test
+  @DisplayName(
+      "the files keep their bound if the writes are large and each read ends a write later")
+  void largeWrites() throws IOException {
+    // Smaller segments would make each piece larger than its limit.
+    int segment = 512 << 10;
+    FaultyDisk disk = new FaultyDisk(new SplittableRandom(1));
+    Queue<Runnable> reads = new ArrayDeque<>();
+    SegmentLog log = SegmentLog.openUnverified(
+        disk.start(), SegmentSize.of(segment), new SplittableRandom(1), reads::add);
+    BusyGroups groups = new BusyGroups(2);
+    for (int write = 0; write < 60; write++) {
+      log.write(Stream.generate(() -> groups.append(1, segment / 100)).limit(20).toList());
+    }
+    for (int write = 0; write < 400; write++) {
+      log.write(List.of(groups.append(0, segment / 5), groups.append(0, 20), groups.compact(0, 1)));
+      Optional.ofNullable(reads.poll()).ifPresent(Runnable::run);
+      assertThat(disk.usedBytes()).isLessThan((4L * 12 + 11) * segment);
+    }
+    groups.verify(log, Long.MAX_VALUE);
   }
 
   @Test

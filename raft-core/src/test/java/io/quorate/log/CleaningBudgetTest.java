@@ -87,13 +87,29 @@ class CleaningBudgetTest {
     groups.verify(log, Long.MAX_VALUE);
   }
 
-  /** Writes the equivalent of 30 million commands, with a hundredth of the policy's limits. */
   @Test
   @DisplayName("100 busy groups with the default policy cause no copies")
   void defaultPolicy() throws IOException {
+    assertThat(readBytesOfBusyGroups(30_000_000, 5)).isZero();
+  }
+
+  @Test
+  @DisplayName("the smallest disk of the manual never gets full under 100 busy groups")
+  void smallestDisk() throws IOException {
+    assertThat(readBytesOfBusyGroups(16_000_000, 3)).as("bytes of the copies").isPositive();
+  }
+
+  /**
+   * Returns the bytes that the cleaner reads, with a hundredth of the commands and of all limits.
+   *
+   * @param diskFactor size of the disk, as a multiple of the logs that the triggers allow
+   */
+  private static long readBytesOfBusyGroups(int total, int diskFactor) throws IOException {
     int scale = 100;
     SplittableRandom random = new SplittableRandom(1);
     FaultyDisk disk = new FaultyDisk(random);
+    long logBytes = SnapshotPolicy.DEFAULT.everyEntries() * (100 + 96);
+    disk.limitTotalBytes((diskFactor * 100 * logBytes + (700 << 20)) / scale);
     // Smaller segments would allow so few positions that the log had to merge.
     SegmentLog log = SegmentLog.open(disk.start(), 6 * SEGMENT, random);
     BusyGroups groups = new BusyGroups(100);
@@ -108,7 +124,7 @@ class CleaningBudgetTest {
     }
     long atStart = disk.readBytes();
     int trailing = (int) (SnapshotPolicy.DEFAULT.trailingEntries() / scale);
-    for (int commands = 0; commands < 30_000_000 / scale; ) {
+    for (int commands = 0; commands < total / scale; ) {
       List<LogWrite> batch = new ArrayList<>();
       for (; batch.size() < 2_000; commands++) {
         int group = random.nextInt(100);
@@ -120,9 +136,10 @@ class CleaningBudgetTest {
       }
       log.write(batch);
       log.reclaimSpace();
-      assertThat(disk.readBytes()).as("bytes read after %s commands", commands).isEqualTo(atStart);
+      assertThat(log.hasRoom()).as("room after %s commands", commands).isTrue();
     }
-    assertThat(disk.usedBytes()).isLessThan(6 * groups.liveBytes());
+    long readBytes = disk.readBytes() - atStart;
     groups.verify(log, Long.MAX_VALUE);
+    return readBytes;
   }
 }

@@ -9,11 +9,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A log frees its dead segments on a disk that another program has filled. */
+@Tag("slow")
 class DeadSegmentsTest {
   private static final int RESERVE = 3 * SEGMENT;
 
@@ -85,7 +87,7 @@ class DeadSegmentsTest {
   @Test
   @DisplayName("writes that exceed the spare file take the rescue file, and the power may fail")
   void lastResort() throws IOException {
-    crashWithoutSpace(log -> log.append(LARGE, 12, 10));
+    crashWithoutSpace(log -> log.append(LARGE, 10, 10));
   }
 
   @Test
@@ -101,6 +103,20 @@ class DeadSegmentsTest {
     log.remove(LARGE);
     assertResumes(log);
     log.recover();
+  }
+
+  @Test
+  @DisplayName("a large copy that gains little leaves the reserve to the snapshot")
+  void leavesReserve() throws IOException {
+    CheckedLog log = new CheckedLog(1);
+    log.disk.reserve(12 * SEGMENT);
+    grow(log);
+    fillDisk(log, 13 * SEGMENT);
+    long before = log.disk.usedBytes();
+    for (int step = 0; step < 20; step++) {
+      log.storage().reclaimSpace();
+      assertThat(log.disk.usedBytes()).isLessThan(before + SEGMENT);
+    }
   }
 
   @Test

@@ -114,11 +114,6 @@ public final class DiskSpaceCheck {
     return bytes <= usableBytes + (full ? otherFilesBytes : 0);
   }
 
-  /** Returns whether the space {@link #suffices} together with that of the free files. */
-  public boolean sufficesWithFreeFiles(long bytes) {
-    return suffices(bytes - free.surplusBytes());
-  }
-
   /** Checks the space, and returns whether it suffices for this number of bytes. */
   public boolean hasSpaceFor(long bytes) throws IOException {
     checkSpace();
@@ -126,7 +121,7 @@ public final class DiskSpaceCheck {
   }
 
   /** Returns the space for new segments at the last check, including the free files. */
-  private long availableBytes() {
+  public long availableBytes() {
     // The limit prevents an overflow on a disk that claims endless space.
     return Math.min(usableBytes, Long.MAX_VALUE / 2) + free.surplusBytes();
   }
