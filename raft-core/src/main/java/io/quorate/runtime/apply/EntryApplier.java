@@ -97,6 +97,7 @@ final class EntryApplier<C, R> {
     for (int i = from; i < entries.size(); i++) {
       LogEntry entry = entries.get(i);
       endIfClosing();
+      digests.skipIfOld(entry);
       endTransactionIfDue(entry);
       if (isTurnOver()) {
         wait.putBack(new BlockedApplyQueue.Rest(batch, i));

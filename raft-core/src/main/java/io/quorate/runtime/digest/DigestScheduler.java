@@ -20,6 +20,10 @@ import java.util.function.Supplier;
  * do that at the same indexes. So this object does it before the first entry of each second, by the
  * time in the entries. It also does it after the last entry, once none has followed for a second.
  *
+ * <p>A replay or a catch-up can pass a second with each entry, and nobody compares those digests.
+ * So old entries get digests only at the pace of this server's own time. They get some, so that a
+ * server whose clock is ahead, or that stays behind, is still compared.
+ *
  * <p>Design: {@code docs/design/commands.md}.
  */
 public final class DigestScheduler {
@@ -27,6 +31,12 @@ public final class DigestScheduler {
   private static final LogLimit FAILURES = new LogLimit();
   private static final long INTERVAL_MILLIS = 1000;
   private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(INTERVAL_MILLIS);
+
+  /** Age from which on an entry is old, by the wall clock of this server. */
+  private static final long OLD_MILLIS = 10_000;
+
+  /** Least pause before the digest of an old entry, in durations of the last digest. */
+  private static final int PAUSE_IN_DIGESTS = 10;
 
   private final StateMachine<?, ?> stateMachine;
   private final NodeContext node;
@@ -36,6 +46,9 @@ public final class DigestScheduler {
 
   /** Time in the entries from which on the next digest is due. */
   private long dueAt;
+
+  /** Time before which old entries get no digest, on the clock of the workers. */
+  private long pausedUntil = Long.MIN_VALUE;
 
   /** Index of the last applied entry. */
   private long applied;
@@ -87,6 +100,22 @@ public final class DigestScheduler {
     }
   }
 
+  /**
+   * Drops the digest before an old entry during a pause. Call this first for each entry, so that
+   * {@link #isDueBefore} and {@link #beforeEntry} agree whatever time passes between them.
+   */
+  public void skipIfOld(LogEntry entry) {
+    if (isDueBefore(entry)
+        && node.workers().nanoTime() < pausedUntil
+        && node.workers().clockMillis() - entry.time() >= OLD_MILLIS) {
+      dueAt = secondAfter(entry);
+    }
+  }
+
+  private static long secondAfter(LogEntry entry) {
+    return entry.time() - entry.time() % INTERVAL_MILLIS + INTERVAL_MILLIS;
+  }
+
   public boolean isDueBefore(LogEntry entry) {
     return entry.time() >= dueAt;
   }
@@ -94,8 +123,11 @@ public final class DigestScheduler {
   /** Takes a digest if it is due before this entry. */
   public void beforeEntry(LogEntry entry) {
     if (isDueBefore(entry)) {
-      dueAt = entry.time() - entry.time() % INTERVAL_MILLIS + INTERVAL_MILLIS;
+      dueAt = secondAfter(entry);
+      long begin = node.workers().nanoTime();
       take(entry.index() - 1);
+      long end = node.workers().nanoTime();
+      pausedUntil = end + Math.max(INTERVAL_NANOS / 2, PAUSE_IN_DIGESTS * (end - begin));
     }
   }
 

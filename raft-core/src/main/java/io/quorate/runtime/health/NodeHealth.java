@@ -32,6 +32,9 @@ public final class NodeHealth {
    */
   private static final long VERDICT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+  /** Number of unapplied entries from which on a node that catches up shows its progress. */
+  private static final int LONG_REPLAY = 100;
+
   private final CoreHandle group;
   private final Workers workers;
   private final LeaderMonitor leader;
@@ -138,7 +141,17 @@ public final class NodeHealth {
     if (waitsFor.isEmpty() && verdict.isOut()) {
       waitsFor = status.self() + " cannot answer requests in time, but other servers can";
     }
+    if (mayLackEntries && isFarBehind(status)) {
+      waitsFor += "; it has applied " + status.lastApplied() + " of at least "
+          + status.commitIndex() + " entries";
+    }
     return new Health(isLive, waitsFor.isEmpty(), waitsFor, findings);
+  }
+
+  private static boolean isFarBehind(CoreStatus status) {
+    return status.commitIndex() - status.lastApplied() >= LONG_REPLAY
+        && status.stopReason() == null
+        && !status.configuration().member(status.self()).isWitness();
   }
 
   /** Adds the problems that can last beside any other, and that leave a node ready. */
