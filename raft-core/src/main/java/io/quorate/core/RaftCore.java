@@ -406,6 +406,11 @@ public final class RaftCore {
     return state.role.leader();
   }
 
+  /** Returns the end of the election timeout of a server that does not lead. */
+  public long electionDeadline() {
+    return state.electionDeadline;
+  }
+
   /** Returns whether this server is the leader of this term. */
   public boolean leads(long term) {
     return isLeader() && state.currentTerm == term;

@@ -10,6 +10,7 @@ import io.quorate.message.AdminRequest;
 import io.quorate.message.AdminResponse;
 import io.quorate.message.ExtensionMessage;
 import io.quorate.message.Message;
+import io.quorate.message.PreVoteResponse;
 import io.quorate.message.Propose;
 import io.quorate.message.ProposeResponse;
 import io.quorate.runtime.admin.PendingDecision;
@@ -110,6 +111,10 @@ final class TaskHandler<C, R> {
       }
     } else if (message instanceof AdminResponse answer) {
       takeAnswer(answer, now);
+    } else if (message instanceof PreVoteResponse answer) {
+      if (parts.turn.mayCount(answer, parts.core, now)) {
+        driver.step(now, new Input.Received(message));
+      }
     } else {
       if (message instanceof ExtensionMessage extension) {
         parts.service.onMessage(extension, now);

@@ -17,6 +17,9 @@ import java.util.Set;
  * <p>A group competes only with groups that have the same {@link Prospect}. So groups that cannot
  * elect a leader do not delay those that can, and still get their turns.
  *
+ * <p>A turn also ends if no answer comes, so a fixed limit would let the groups ask faster than
+ * weak servers answer. {@link ElectionBackoff} lowers the limit then.
+ *
  * <p>Any thread may use this class.
  */
 public final class ElectionLimiter {
@@ -33,6 +36,7 @@ public final class ElectionLimiter {
     NONE
   }
 
+  final ElectionBackoff backoff = new ElectionBackoff();
   private final Map<Prospect, Lane> lanes = new EnumMap<>(Prospect.class);
 
   public ElectionLimiter() {
@@ -47,7 +51,7 @@ public final class ElectionLimiter {
   }
 
   /** The turns of the groups with one prospect. */
-  static final class Lane {
+  final class Lane {
     private final Set<ElectionPermit> taken = new HashSet<>();
 
     /** Groups that wait for a turn, in the order in which they asked. */
@@ -56,8 +60,8 @@ public final class ElectionLimiter {
     /**
      * Returns whether the group has its turn now. Otherwise {@link ElectionPermit#call} follows.
      */
-    synchronized boolean take(ElectionPermit group) {
-      if (taken.size() < MAX_ELECTIONS) {
+    synchronized boolean take(ElectionPermit group, long now) {
+      if (taken.size() < backoff.limit(now) && waiting.isEmpty()) {
         taken.add(group);
       } else if (!taken.contains(group)) {
         waiting.add(group);
@@ -66,10 +70,10 @@ public final class ElectionLimiter {
     }
 
     /** Ends the turn of a group, or stops waiting for it. */
-    synchronized void end(ElectionPermit group) {
+    synchronized void end(ElectionPermit group, long now) {
       waiting.remove(group);
       taken.remove(group);
-      while (taken.size() < MAX_ELECTIONS && !waiting.isEmpty()) {
+      while (taken.size() < backoff.limit(now) && !waiting.isEmpty()) {
         ElectionPermit next = waiting.iterator().next();
         // If memory is exhausted, the group must keep its place.
         if (next.call()) {

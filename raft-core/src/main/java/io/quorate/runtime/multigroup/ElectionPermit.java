@@ -4,6 +4,7 @@ package io.quorate.runtime.multigroup;
 import io.quorate.core.RaftCore;
 import io.quorate.core.api.CoreStatus;
 import io.quorate.core.quorum.Quorum;
+import io.quorate.message.PreVoteResponse;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import io.quorate.runtime.context.LoopTask;
@@ -33,6 +34,7 @@ public final class ElectionPermit implements NodeObserver {
   private final ElectionLimiter turns;
   private final Workers.Worker<LoopTask> loop;
   private final Workers workers;
+  private final long electionTimeout;
   private final long patience;
   private State state = State.NONE;
 
@@ -48,6 +50,15 @@ public final class ElectionPermit implements NodeObserver {
   /** Time of the first request for a turn since the leader or a member has come or gone, or -1. */
   private long tryingSince = -1;
 
+  /** Time at which the last turn began. */
+  private long takenAt;
+
+  /** The group has been waiting for pre-votes since that time. */
+  private boolean isAsking;
+
+  /** The turn of this election whose late pre-votes the group ignores, by its time, or -1. */
+  private long ignoredTurn = -1;
+
   /**
    * Creates the turn of a group that holds no election.
    *
@@ -58,7 +69,8 @@ public final class ElectionPermit implements NodeObserver {
     this.turns = turns;
     this.loop = loop;
     this.workers = workers;
-    this.patience = PATIENCE * Math.min(electionTimeout, Long.MAX_VALUE / PATIENCE);
+    this.electionTimeout = Math.min(electionTimeout, Long.MAX_VALUE / 16);
+    this.patience = PATIENCE * this.electionTimeout;
     this.lane = turns.of(Prospect.GOOD);
   }
 
@@ -82,11 +94,13 @@ public final class ElectionPermit implements NodeObserver {
   }
 
   /**
-   * Returns whether the core may learn that its deadline has passed. A leader needs no turn, but
-   * any other server would ask for votes. If it asks again, it lets other groups go first.
+   * Returns whether the core may learn that its deadline has passed. A leader needs no turn, nor
+   * does a follower before its election timeout. Any other server would ask for votes. If it asks
+   * again, it lets other groups go first.
    */
   public boolean mayPassTime(RaftCore core) {
-    if (core.role() == RaftRole.LEADER) {
+    long now = workers.nanoTime();
+    if (core.isLeader() || (core.leader() != null && now < core.electionDeadline())) {
       return true;
     }
     ElectionLimiter.Lane next = turns.of(prospect(core.status()));
@@ -94,8 +108,29 @@ public final class ElectionPermit implements NodeObserver {
       end();
     }
     lane = next;
-    state = lane.take(this) ? State.USED : State.WAITING;
+    state = lane.take(this, now) ? State.USED : State.WAITING;
+    if (state == State.USED) {
+      takenAt = now;
+      isAsking = true;
+    }
     return state == State.USED;
+  }
+
+  /**
+   * Notes how late a pre-vote is, and returns whether the core may count it. Otherwise the group
+   * asks again in its next turn: hundreds of groups may have asked before the first late answer,
+   * and their leaders would all step down. That happens only once, because the link may be slow.
+   */
+  public boolean mayCount(PreVoteResponse answer, RaftCore core, long now) {
+    if (!isAsking || !answer.granted() || core.role() != RaftRole.PRE_CANDIDATE) {
+      return true;
+    }
+    long waited = now - takenAt;
+    turns.backoff.onPreVote(waited, electionTimeout, now);
+    if (ignoredTurn < 0 && state == State.WAITING && waited >= electionTimeout / 2) {
+      ignoredTurn = takenAt;
+    }
+    return ignoredTurn != takenAt;
   }
 
   private Prospect prospect(CoreStatus status) {
@@ -122,10 +157,24 @@ public final class ElectionPermit implements NodeObserver {
   public long nextDeadline(RaftCore core, long now) {
     long deadline = core.nextDeadline();
     RaftRole role = core.role();
+    if (role != RaftRole.PRE_CANDIDATE) {
+      isAsking = false;
+      ignoredTurn = -1;
+    }
     if (state == State.WAITING && now - deadline >= 0) {
       return Long.MAX_VALUE;
     }
     if (state == State.WAITING || (role != RaftRole.PRE_CANDIDATE && role != RaftRole.CANDIDATE)) {
+      end();
+    }
+    if (state == State.USED
+        && turns.backoff.limit(now) < ElectionLimiter.MAX_ELECTIONS
+        && role == RaftRole.CANDIDATE) {
+      // On a slow disk, a few turns would otherwise write the votes one after the other.
+      long end = takenAt + electionTimeout / 2;
+      if (now < end) {
+        return Math.min(deadline, end);
+      }
       end();
     }
     return deadline;
@@ -134,7 +183,7 @@ public final class ElectionPermit implements NodeObserver {
   /** Ends the turn, or stops waiting for it. */
   public void end() {
     if (state != State.NONE) {
-      lane.end(this);
+      lane.end(this, workers.nanoTime());
       state = State.NONE;
     }
   }

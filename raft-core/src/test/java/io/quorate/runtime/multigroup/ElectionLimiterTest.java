@@ -12,6 +12,7 @@ import io.quorate.core.api.CoreOptions;
 import io.quorate.core.api.InitialState;
 import io.quorate.core.api.Input;
 import io.quorate.message.AppendEntries;
+import io.quorate.message.PreVoteResponse;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;
 import io.quorate.model.GroupId;
@@ -70,6 +71,15 @@ class ElectionLimiterTest {
       return turn.nextDeadline(core, now);
     }
 
+    RaftRole getPreVote() {
+      PreVoteResponse answer = new PreVoteResponse(LogId.FIRST, B, A, 1, true, 0, 0);
+      if (turn.mayCount(answer, core, now)) {
+        core.step(now, new Input.Received(answer));
+      }
+      run();
+      return core.role();
+    }
+
     void hearLeader() {
       AppendEntries heartbeat =
           new AppendEntries(LogId.FIRST, B, A, 1, 1, EntryId.NONE, List.of(), 0, 0);
@@ -86,6 +96,57 @@ class ElectionLimiterTest {
       }
     }
     return candidates;
+  }
+
+  private void pass(long nanos) {
+    now += nanos;
+    workers.stall(nanos);
+  }
+
+  @Test
+  @DisplayName("a group without a turn ignores a late pre-vote, but only once")
+  void latePreVote() {
+    Group first = groups.get(0);
+    for (RaftRole expected : List.of(RaftRole.PRE_CANDIDATE, RaftRole.CANDIDATE)) {
+      groups.forEach(group -> group.turn.end());
+      pass(2 * TIMEOUT);
+      groups.forEach(Group::run);
+      pass(TIMEOUT / 2);
+      assertThat(first.run()).isEqualTo(Long.MAX_VALUE);
+      assertThat(first.getPreVote()).isEqualTo(expected);
+    }
+    assertThat(turns.backoff.limit(now)).isEqualTo(MAX_ELECTIONS / 4);
+  }
+
+  @Test
+  @DisplayName("during a backoff, a candidate does not keep its turn for a slow write")
+  void slowVote() {
+    for (int i = 0; i < 6; i++) {
+      pass(TIMEOUT);
+      turns.backoff.onPreVote(TIMEOUT, TIMEOUT, now);
+    }
+    groups.forEach(Group::run);
+    pass(TIMEOUT / 4);
+    assertThat(groups.get(0).getPreVote()).isEqualTo(RaftRole.CANDIDATE);
+    assertThat(groups.get(0).run()).isEqualTo(now + TIMEOUT / 4);
+    workers.runAll();
+    assertThat(candidates()).isEmpty();
+    pass(TIMEOUT / 4);
+    groups.get(0).run();
+    workers.runAll();
+    assertThat(candidates()).containsExactly(1);
+  }
+
+  @Test
+  @DisplayName("a follower needs no turn for its other deadlines, such as that of a lost read")
+  void follower() {
+    pass(2 * TIMEOUT);
+    groups.forEach(Group::run);
+    Group last = groups.get(MAX_ELECTIONS);
+    last.hearLeader();
+    assertThat(last.turn.mayPassTime(last.core)).isTrue();
+    pass(2 * TIMEOUT);
+    assertThat(last.turn.mayPassTime(last.core)).isFalse();
   }
 
   @Test
