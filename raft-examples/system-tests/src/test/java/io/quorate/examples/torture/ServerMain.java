@@ -71,6 +71,10 @@ final class ServerMain {
   public static void main(String[] args) throws IOException, IllegalAccessException {
     WallClock.install();
     WallClock.setError(Long.parseLong(args[5]));
+    Settings settings = Settings.parse(args[2]);
+    if (settings.forced()) {
+      ForcedHeuristics.install();
+    }
     NodeId self = NodeId.of(args[0]);
     Path directory = Path.of(args[1]);
     NettyTransportBuilder network =
@@ -100,7 +104,7 @@ final class ServerMain {
       }
     };
     try (RaftServer server = RaftServer.builder()
-        .config(Settings.parse(args[2]).config())
+        .config(settings.config())
         .transport(transport)
         .storage(storage)
         .snapshots(FileSnapshotStore.open(directory.resolve("snapshots")))

@@ -15,8 +15,14 @@ import java.util.Random;
  * @param leaseReads whether the server takes part in leases
  * @param smallLimits whether the limits of messages, caches and snapshots are so small that the
  *     servers reach all of them
+ * @param forced whether the server runs with {@link ForcedHeuristics}
  */
-record Settings(int requestMillis, int electionMillis, boolean leaseReads, boolean smallLimits) {
+record Settings(
+    int requestMillis,
+    int electionMillis,
+    boolean leaseReads,
+    boolean smallLimits,
+    boolean forced) {
   /** Longest time limit for a read or a command. */
   static final Duration LONGEST_REQUEST = Duration.ofSeconds(10);
 
@@ -25,10 +31,15 @@ record Settings(int requestMillis, int electionMillis, boolean leaseReads, boole
 
   private static final List<Integer> ELECTION_MILLIS = List.of(400, 700, 1_500);
 
+  Settings(int requestMillis, int electionMillis, boolean leaseReads, boolean smallLimits) {
+    this(requestMillis, electionMillis, leaseReads, smallLimits, false);
+  }
+
   /** Returns random settings. */
   static Settings draw(Random random) {
     int election = ELECTION_MILLIS.get(random.nextInt(ELECTION_MILLIS.size()));
-    return new Settings(2_000, election, random.nextInt(3) > 0, random.nextBoolean());
+    return new Settings(
+        2_000, election, random.nextInt(3) > 0, random.nextBoolean(), random.nextInt(3) < 2);
   }
 
   static Settings parse(String text) {
@@ -37,12 +48,14 @@ record Settings(int requestMillis, int electionMillis, boolean leaseReads, boole
         Integer.parseInt(words[0]),
         Integer.parseInt(words[1]),
         Boolean.parseBoolean(words[2]),
-        Boolean.parseBoolean(words[3]));
+        Boolean.parseBoolean(words[3]),
+        Boolean.parseBoolean(words[4]));
   }
 
   /** Returns settings with which every request has enough time for a change of the leader. */
   Settings patient() {
-    return new Settings((int) LONGEST_REQUEST.toMillis(), electionMillis, leaseReads, false);
+    return new Settings(
+        (int) LONGEST_REQUEST.toMillis(), electionMillis, leaseReads, false, forced);
   }
 
   RaftConfig config() {
@@ -69,6 +82,7 @@ record Settings(int requestMillis, int electionMillis, boolean leaseReads, boole
 
   @Override
   public String toString() {
-    return requestMillis + "," + electionMillis + "," + leaseReads + "," + smallLimits;
+    return requestMillis + "," + electionMillis + "," + leaseReads + "," + smallLimits + ","
+        + forced;
   }
 }
