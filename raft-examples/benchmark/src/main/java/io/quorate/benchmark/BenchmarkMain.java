@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.benchmark;
 
+import io.quorate.benchmark.cluster.DiskFloor;
 import io.quorate.benchmark.cluster.Machine;
 import io.quorate.benchmark.results.LatencyPlot;
 import io.quorate.benchmark.results.Plot;
@@ -127,7 +128,8 @@ public final class BenchmarkMain implements Callable<Integer> {
         "commit: " + System.getProperty("benchmark.commit", "unknown"),
         "machine: " + Machine.describe(options.directory()),
         "command: " + (NAME + " " + String.join(" ", arguments)).strip(),
-        "started: " + Instant.now().truncatedTo(ChronoUnit.SECONDS));
+        "started: " + Instant.now().truncatedTo(ChronoUnit.SECONDS),
+        "disk alone: " + DiskFloor.measure(options.directory(), options.diskTime()));
     Results results = new Results(notes, List.of());
     PrintWriter progress = command.commandLine().getErr();
     for (Part part : options.parts()) {

@@ -171,6 +171,11 @@ final class Options {
     return seconds(sliceSeconds == null ? part.sliceSeconds() : sliceSeconds);
   }
 
+  /** Returns the time for which the disk is measured alone. */
+  Duration diskTime() {
+    return seconds(sliceSeconds == null ? 4 : Math.min(4, 4 * sliceSeconds));
+  }
+
   Duration warmUp(Part part) {
     return seconds(warmUpSeconds == null ? part.warmUpSeconds() : warmUpSeconds);
   }

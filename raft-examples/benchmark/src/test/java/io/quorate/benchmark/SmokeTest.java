@@ -33,7 +33,8 @@ class SmokeTest {
     assertThat(run("open clients counts hedged-reads structures"
             + " --only Quorate,jgroups-raft,SOFAJRaft,ZooKeeper,client,hedged"))
         .hasSize(16)
-        .allMatch(sample -> sample.get(Metric.RATE) > 0);
+        .allMatch(sample -> sample.get(Metric.RATE) > 0)
+        .anyMatch(sample -> sample.get(Metric.SYNC_RATE) > 0);
     assertThat(out.resolve("open.svg")).exists();
     assertThat(out.resolve("clients.svg")).exists();
   }

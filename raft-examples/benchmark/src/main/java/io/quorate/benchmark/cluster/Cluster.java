@@ -153,6 +153,11 @@ public final class Cluster {
     return servers.stream().mapToLong(server -> server.call(Host::snapshots)).sum();
   }
 
+  /** Returns how often the servers have synced their logs. */
+  long syncs() {
+    return servers.stream().mapToLong(server -> server.call(Host::syncs)).sum();
+  }
+
   /** Ends the pause that {@link #endTurn} may have begun, and lets the timers catch up. */
   void beginTurn() throws IOException, InterruptedException {
     if (pause != null) {

@@ -70,6 +70,7 @@ public record Slice(Kind kind, Duration duration) {
       throws IOException {
     Map<Metric, Double> figures = new EnumMap<>(Metric.class);
     long carriedBefore = cluster.carried();
+    long syncsBefore = cluster.syncs();
     long snapshotsBefore = cluster.snapshots();
     Machine machine = Machine.beside(cluster.pids());
     Usage serversBefore = cluster.serverUsage();
@@ -103,6 +104,10 @@ public record Slice(Kind kind, Duration duration) {
     figures.put(Metric.CPU_MICROS, all.cpuNanos() / 1e3 / requests);
     figures.put(Metric.COMPILER_CORES, all.compilerMillis() / millis);
     figures.put(Metric.SNAPSHOTS, (double) (cluster.snapshots() - snapshotsBefore));
+    if (syncsBefore > 0) {
+      // Both counts include the lead-in, and the rate does not.
+      figures.put(Metric.SYNC_RATE, (cluster.syncs() - syncsBefore) / requests * outcome.rate());
+    }
     if (kind != Kind.TIMES) {
       figures.put(Metric.BYTES, all.allocatedBytes() / requests);
       figures.put(Metric.SERVER_BYTES, servers.allocatedBytes() / requests);

@@ -78,6 +78,11 @@ public final class Host implements AutoCloseable {
     return targets.stream().mapToLong(Target::snapshots).sum();
   }
 
+  /** Returns how often the servers have synced their logs. */
+  public long syncs() {
+    return targets.stream().mapToLong(Target::syncs).sum();
+  }
+
   /** Prepares a round of the log cleaner, or a load during which a server will be paused. */
   public void prepare(Load load) {
     targets.forEach(target -> target.prepare(load));

@@ -193,6 +193,11 @@ final class QuorateServer implements Target {
   }
 
   @Override
+  public long syncs() {
+    return firstGroup().metrics().syncs().total().count();
+  }
+
+  @Override
   public long snapshots() {
     return nodes.get(0).metrics().snapshots().count();
   }

@@ -39,6 +39,11 @@ interface Target {
     throw new UnsupportedOperationException("this target has no lock");
   }
 
+  /** Returns how often the server has synced its log, or 0 if it does not count that. */
+  default long syncs() {
+    return 0;
+  }
+
   /** Returns the number of snapshots that the server has written. */
   default long snapshots() {
     return 0;

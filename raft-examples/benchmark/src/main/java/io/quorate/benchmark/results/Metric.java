@@ -57,7 +57,9 @@ public enum Metric {
   LEADER_DISK("MiB of extra disk on the leader", 1),
   LEADER_MEMORY("peak RSS of the leader, MiB", 0),
   RECEIVER_MEMORY("peak RSS of the receiver, MiB", 0),
-  PAUSE_SECONDS("pause of writes, s", 2);
+  PAUSE_SECONDS("pause of writes, s", 2),
+  /** Syncs of the logs of all servers. The peers do not count theirs. */
+  SYNC_RATE("syncs/s", 0);
 
   private final String title;
   private final int decimals;

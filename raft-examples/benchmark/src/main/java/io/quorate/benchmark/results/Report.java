@@ -28,6 +28,7 @@ public final class Report {
       - "256 B at 1000/s" is an open loop. Its latencies count from the time at which a command was due.
       - "control" is a second cluster equal to the first candidate. Its ratio to that one shows the noise.
       - "CPU us" is the CPU time of servers and load generators for each request, in microseconds.
+      - "syncs/s" counts the syncs of the three logs of Quorate together. "disk alone" shows what the disk does without a library.
       - "HIT THE LIMIT": the JIT compiler was still busy when the warm-up ended, so the candidate may look too slow. Raise --warm-up.
       """;
 
@@ -36,6 +37,7 @@ public final class Report {
       Metric.P50_MILLIS,
       Metric.P99_MILLIS,
       Metric.CPU_MICROS,
+      Metric.SYNC_RATE,
       Metric.CLEANING_RATE,
       Metric.CLEANING_SHARE,
       Metric.CLEANING_SECONDS,
