@@ -62,13 +62,25 @@ final class GroupFindings {
     if (reason.isEmpty() || isOnlyFirst(groups)) {
       return reason;
     }
+    String cause = withoutProgress(reason);
     GroupIdSummary waiting = new GroupIdSummary();
-    groups.forEach((group, health) -> {
-      if (health.waitsFor().equals(reason)) {
-        waiting.add(group);
+    String progress = "";
+    for (Map.Entry<GroupId, Health> group : groups.entrySet()) {
+      String own = group.getValue().waitsFor();
+      if (withoutProgress(own).equals(cause)) {
+        waiting.add(group.getKey());
+        if (progress.isEmpty() && !own.equals(cause)) {
+          progress =
+              own.substring(cause.length()) + " of group " + group.getKey().value();
+        }
       }
-    });
-    return reason + " (" + waiting + ")";
+    }
+    return cause + " (" + waiting + ")" + progress;
+  }
+
+  private static String withoutProgress(String reason) {
+    int end = reason.indexOf(NodeHealth.PROGRESS);
+    return end < 0 ? reason : reason.substring(0, end);
   }
 
   /** Returns whether the server runs only the default group, which its users need not know. */

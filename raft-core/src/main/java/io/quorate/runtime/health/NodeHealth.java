@@ -35,6 +35,9 @@ public final class NodeHealth {
   /** Number of unapplied entries from which on a node that catches up shows its progress. */
   private static final int LONG_REPLAY = 100;
 
+  /** The words between a reason for not being ready and the progress of a replay. */
+  static final String PROGRESS = "; it has applied ";
+
   private final CoreHandle group;
   private final Workers workers;
   private final LeaderMonitor leader;
@@ -142,8 +145,8 @@ public final class NodeHealth {
       waitsFor = status.self() + " cannot answer requests in time, but other servers can";
     }
     if (mayLackEntries && isFarBehind(status)) {
-      waitsFor += "; it has applied " + status.lastApplied() + " of at least "
-          + status.commitIndex() + " entries";
+      waitsFor +=
+          PROGRESS + status.lastApplied() + " of at least " + status.commitIndex() + " entries";
     }
     return new Health(isLive, waitsFor.isEmpty(), waitsFor, findings);
   }

@@ -42,6 +42,8 @@ final class ElectionBackoff {
     if (limit > floor && now >= halvesFrom) {
       limit = Math.max(floor, limit / 2);
       halvesFrom = now + eighth;
+    } else if (limit < floor && waited < electionTimeout / 2) {
+      limit = Math.min(floor, limit + 0.25 / before);
     }
   }
 }

@@ -122,8 +122,14 @@ public final class ElectionPermit implements NodeObserver {
    * and their leaders would all step down. That happens only once, because the link may be slow.
    */
   public boolean mayCount(PreVoteResponse answer, RaftCore core, long now) {
-    if (!isAsking || !answer.granted() || core.role() != RaftRole.PRE_CANDIDATE) {
+    if (!isAsking
+        || !answer.granted()
+        || answer.term() != core.term() + 1
+        || core.role() != RaftRole.PRE_CANDIDATE) {
       return true;
+    }
+    if (lane == turns.of(Prospect.NONE) && !lost.contains(answer.from())) {
+      return true; // A slow survivor of a group without a quorum must not slow the other groups.
     }
     long waited = now - takenAt;
     turns.backoff.onPreVote(waited, electionTimeout, now);

@@ -30,10 +30,17 @@ class ElectionBackoffTest {
   }
 
   @Test
+  @DisplayName("the limit also recovers on a long link")
+  void longLink() {
+    assertThat(limitAfter(100, TIMEOUT, 50)).isOne();
+    assertThat(limitAfter(200, 300, 50)).isEqualTo(10);
+    assertThat(limitAfter(10_000, 400, 1)).isEqualTo(32);
+  }
+
+  @Test
   @DisplayName("one pause halves the limit once, and a round of prompt answers raises it by one")
   void pause() {
     assertThat(limitAfter(64, 3 * TIMEOUT, 1)).isEqualTo(32);
-    assertThat(limitAfter(100, TIMEOUT / 4, 1)).isEqualTo(32);
     assertThat(limitAfter(32, 10, 1)).isEqualTo(33);
   }
 

@@ -98,6 +98,20 @@ class OldEntriesTest {
   }
 
   @Test
+  @DisplayName("a server that applies only old entries is still compared")
+  void staysBehind() {
+    servers.server(N2).crash();
+    trickle(40);
+    restarted.ignored = 2;
+    servers.server(N2).appliesSingly = true;
+    servers.server(N2).start();
+    servers.server(N2).slow("apply", Duration.ofMillis(300));
+    servers.runUntil(() -> servers.node(N1).status().followers().stream()
+        .anyMatch(follower -> follower.difference() != null));
+    assertThat(restarted.value).as("the sum of the first commands").isLessThan(50);
+  }
+
+  @Test
   @DisplayName("the health shows the progress of a long replay")
   void progress() {
     for (int i = 0; i < COMMANDS; i++) {

@@ -27,7 +27,7 @@ import org.objectweb.asm.Type;
 public final class ForcedHeuristics {
   private static final Set<String> USED = ConcurrentHashMap.newKeySet();
 
-  /** The one method whose first argument is filtered instead. */
+  /** The one method whose arguments are filtered instead. */
   private static final String EXPECT = "expect";
 
   private ForcedHeuristics() {}
@@ -35,8 +35,7 @@ public final class ForcedHeuristics {
   /** Changes the classes. Fails if a server has started already, or if a method is missing. */
   static void install() throws IOException, IllegalAccessException {
     filter(Input.class, "CoreOptions", "commitDelay", "busyGroups");
-    filter(RaftCore.class, "ThriftTrial", "isThrifty");
-    filter(RaftCore.class, "Thrift", "holdsBack");
+    filter(RaftCore.class, "Thrift", "isAllowed", "holdsBack");
     filter(LoopTask.class, "ProposalLinger", EXPECT, "postIfAwaiting");
     filter(LoopTask.class, "DeferredInputs", "putOff");
     filter(BusyGroups.class, "CoalescingPolicy", "isAwaited");
@@ -51,7 +50,8 @@ public final class ForcedHeuristics {
     return 1;
   }
 
-  public static boolean isThrifty(boolean usual) {
+  /** Also overrules the failed commands, of which the test nearly always has one in the log. */
+  public static boolean isAllowed(boolean usual) {
     return true;
   }
 
@@ -63,6 +63,11 @@ public final class ForcedHeuristics {
   /** Lets a single caller count as enough callers to wait for. */
   public static int expect(int callers) {
     return 4 * callers;
+  }
+
+  /** Lets the wait end later, because the callers answer through a pipe. */
+  public static long expect(long now) {
+    return now + TimeUnit.MILLISECONDS.toNanos(3);
   }
 
   public static boolean holdsBack(boolean isHeld) {
@@ -127,6 +132,9 @@ public final class ForcedHeuristics {
         visitVarInsn(Opcodes.ILOAD, 1);
         call(Type.INT_TYPE);
         visitVarInsn(Opcodes.ISTORE, 1);
+        visitVarInsn(Opcodes.LLOAD, 2);
+        call(Type.LONG_TYPE);
+        visitVarInsn(Opcodes.LSTORE, 2);
       }
     }
 

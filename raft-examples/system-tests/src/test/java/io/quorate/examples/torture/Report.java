@@ -18,6 +18,7 @@ public final class Report {
   private final PrintStream diary;
   private final Map<String, Map<Outcome, Integer>> operations = new TreeMap<>();
   private final Map<String, Integer> faults = new TreeMap<>();
+  private final Map<String, Integer> forced = new TreeMap<>();
   private final List<String> problems = new ArrayList<>();
   private long lastWrite;
   private long longestGap;
@@ -72,6 +73,15 @@ public final class Report {
     note(kind + ": " + target);
   }
 
+  /** Counts a process in which one of the {@link ForcedHeuristics} has delayed something. */
+  synchronized void forced(String heuristic) {
+    forced.merge(heuristic, 1, Integer::sum);
+  }
+
+  synchronized List<String> forcedHeuristics() {
+    return List.copyOf(forced.keySet());
+  }
+
   /** Adds a problem, which ends the campaign after the present run. */
   public synchronized void problem(String text) {
     problems.add(text);
@@ -110,6 +120,7 @@ public final class Report {
     out.println();
     faults.forEach((kind, count) -> out.printf("%-32s %5d%n", kind, count));
     out.println();
+    forced.forEach((name, count) -> out.printf("forced %s: in %d processes%n", name, count));
     out.printf("longest time without an acknowledged write: %.1f s%n", longestGap / 1e9);
     problems.forEach(problem -> out.println("PROBLEM: " + problem));
   }

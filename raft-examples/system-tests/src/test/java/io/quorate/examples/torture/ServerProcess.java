@@ -106,7 +106,7 @@ public final class ServerProcess {
             resumed();
             port.accept(Integer.parseInt(words[1]));
           }
-          case "forced" -> report.fault(line, name);
+          case "forced" -> report.forced(words[1]);
           case "stopped" -> reason = words[1];
           default -> answer(Long.parseLong(words[0]), words[1]);
         }

@@ -65,6 +65,29 @@ class TortureTest {
     assertThat(report.problems()).anyMatch(problem -> problem.contains("not linearizable"));
   }
 
+  @Test
+  @Tag("thorough")
+  @Timeout(value = 3, unit = TimeUnit.MINUTES)
+  @DisplayName("each forced heuristic takes effect under a light load")
+  void forcesHeuristics(@TempDir Path directory) throws IOException, InterruptedException {
+    Report report = new Report(new PrintStream(OutputStream.nullOutputStream()));
+    try (Cluster cluster =
+        new Cluster(directory, new Settings(2_000, 1_500, false, false, true), report)) {
+      for (Server founder : cluster.members()) {
+        founder.start();
+      }
+      for (int round = 0; round < 100 && report.forcedHeuristics().size() < 3; round++) {
+        cluster.awaitLeader(Group.STORE).ifPresent(leader -> {
+          for (int i = 0; i < 20; i++) {
+            cluster.server(leader.server()).ask("write key 1").join();
+          }
+        });
+      }
+    }
+    assertThat(report.forcedHeuristics())
+        .containsExactly("commit coalescing", "lingering", "thrifty replication");
+  }
+
   /** Repeats a request until the servers have started and one of them answers it. */
   private static void awaitSuccess(Supplier<Outcome> request) throws InterruptedException {
     while (request.get() != Outcome.OK) {
