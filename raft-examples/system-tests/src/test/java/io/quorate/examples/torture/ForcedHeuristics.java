@@ -55,9 +55,9 @@ public final class ForcedHeuristics {
     return true;
   }
 
-  /** Lets the constant reads end the coalescing only for a part of each second. */
+  /** Ends the coalescing for a part of each second, whatever requests wait. */
   public static boolean isAwaited(boolean usual) {
-    return usual && System.currentTimeMillis() % 1000 < 250;
+    return System.currentTimeMillis() % 1000 < 250;
   }
 
   /** Lets a single caller count as enough callers to wait for. */

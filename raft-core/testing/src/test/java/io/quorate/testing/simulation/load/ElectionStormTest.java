@@ -30,7 +30,7 @@ class ElectionStormTest {
   /** The bounds are a third above the times with a fixed limit of elections. */
   @ParameterizedTest(name = "round trip of {0} ms, writes of {1} ms")
   @CsvSource({"100, 0, 9", "300, 0, 14", "600, 0, 25", "1, 1200, 21"})
-  @DisplayName("the backoff does not delay a failover on long links or slow disks")
+  @DisplayName("a failover on long links or slow disks takes about as long as without a backoff")
   void failover(long roundTrip, long write, long seconds) throws IOException {
     WeakServers servers = new WeakServers(300, 1);
     servers.nanosPerMessage = 5000;
