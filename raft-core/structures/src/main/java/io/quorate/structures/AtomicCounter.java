@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.structures;
 
+import io.quorate.structures.session.Request;
+import io.quorate.structures.session.Session;
 import io.quorate.structures.state.Bounds;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.Question;

@@ -5,6 +5,12 @@ import static java.util.Objects.requireNonNull;
 
 import io.quorate.NodeStoppedException;
 import io.quorate.concurrent.Waits;
+import io.quorate.structures.lease.Acquisition;
+import io.quorate.structures.lease.Lease;
+import io.quorate.structures.lease.Shutdown;
+import io.quorate.structures.request.Failures;
+import io.quorate.structures.request.Scheduler;
+import io.quorate.structures.session.Session;
 import io.quorate.text.SafeLogger;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -76,7 +82,7 @@ public final class Candidate implements AutoCloseable {
   public long getFence() {
     synchronized (monitor) {
       return term != null && !term.ended.isDone() && session.keeper().isHeld(term.lease)
-          ? term.lease.fence
+          ? term.lease.fence()
           : FencedLock.INVALID_FENCE;
     }
   }
@@ -252,7 +258,7 @@ public final class Candidate implements AutoCloseable {
       begun.starter = Thread.currentThread();
     }
     try {
-      return requireNonNull(service.start(begun.lease.fence), "the service has returned null");
+      return requireNonNull(service.start(begun.lease.fence()), "the service has returned null");
     } catch (Throwable e) {
       if (!begun.ended.isDone()) {
         LOG.warn("The service of {} has failed, so {} resigns", wish.lock(), wish.label(), e);

@@ -5,6 +5,10 @@ import static java.util.Objects.requireNonNull;
 
 import io.quorate.OutcomeUnknownException;
 import io.quorate.RaftException;
+import io.quorate.structures.lease.Acquisition;
+import io.quorate.structures.lease.Lease;
+import io.quorate.structures.session.Request;
+import io.quorate.structures.session.Session;
 import io.quorate.structures.state.Bounds;
 import io.quorate.structures.state.LockName;
 import io.quorate.structures.state.Question;
@@ -242,7 +246,7 @@ public final class FencedLock implements Lock {
   public long getFence() {
     Hold hold = ownHold();
     requireHeld(hold);
-    return hold.lease.fence;
+    return hold.lease.fence();
   }
 
   /**
@@ -329,7 +333,7 @@ public final class FencedLock implements Lock {
     }
     requireHeld(hold);
     hold.count = Math.incrementExact(hold.count);
-    return hold.lease.fence;
+    return hold.lease.fence();
   }
 
   private Acquisition request(long waitNanos) {
@@ -353,7 +357,7 @@ public final class FencedLock implements Lock {
       lost.outer = null;
       hold.outer = lost;
     }
-    return hold.lease.fence;
+    return hold.lease.fence();
   }
 
   private Hold ownHold() {

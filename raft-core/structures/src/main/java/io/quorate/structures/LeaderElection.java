@@ -3,6 +3,9 @@ package io.quorate.structures;
 
 import static java.util.Objects.requireNonNull;
 
+import io.quorate.structures.lease.Acquisition;
+import io.quorate.structures.listener.QueryListener;
+import io.quorate.structures.session.Session;
 import io.quorate.structures.state.Bounds;
 import io.quorate.structures.state.LockName;
 import io.quorate.structures.state.Question;

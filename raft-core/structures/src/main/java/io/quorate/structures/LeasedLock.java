@@ -5,6 +5,12 @@ import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.quorate.RaftException;
+import io.quorate.structures.lease.Acquisition;
+import io.quorate.structures.lease.Lease;
+import io.quorate.structures.lease.LeaseShares;
+import io.quorate.structures.request.Failures;
+import io.quorate.structures.session.Request;
+import io.quorate.structures.session.Session;
 import io.quorate.structures.state.Bounds;
 import io.quorate.structures.state.LockName;
 import java.time.Duration;
@@ -45,7 +51,6 @@ import java.util.function.Function;
  * structures has version 2. {@link Structures} describes the other failures. Immutable.
  */
 public final class LeasedLock {
-  static final long MIN_RENEWED_MILLIS = 100;
 
   private final Session session;
   private final LockName name;
@@ -54,7 +59,7 @@ public final class LeasedLock {
   private final String label;
 
   LeasedLock(Session session, LockName name, long leaseMillis, boolean renews, String label) {
-    if (renews && leaseMillis < MIN_RENEWED_MILLIS) {
+    if (renews && leaseMillis < LeaseShares.MIN_RENEWED_MILLIS) {
       throw new IllegalArgumentException(
           "the lease is " + leaseMillis + " ms, must be at least 100 ms with automatic renewal");
     }

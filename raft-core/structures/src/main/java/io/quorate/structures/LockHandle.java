@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.structures;
 
+import io.quorate.structures.lease.HandleKeeper;
+import io.quorate.structures.session.Session;
 import io.quorate.text.Printable;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -23,7 +25,7 @@ public final class LockHandle implements AutoCloseable {
 
   /** Returns the fencing token, also after the lock was lost or released. */
   public long getFence() {
-    return handle.lease.fence;
+    return handle.lease.fence();
   }
 
   /**

@@ -4,6 +4,7 @@ package io.quorate.structures;
 import static java.util.Objects.requireNonNull;
 
 import io.quorate.client.HeldLock;
+import io.quorate.structures.session.Session;
 import io.quorate.structures.state.LockName;
 import io.quorate.structures.state.Question;
 import java.time.Duration;

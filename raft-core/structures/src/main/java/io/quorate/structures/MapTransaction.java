@@ -4,6 +4,8 @@ package io.quorate.structures;
 import static java.util.Objects.requireNonNull;
 
 import io.quorate.model.Bytes;
+import io.quorate.structures.request.WriteTerms;
+import io.quorate.structures.session.Session;
 import io.quorate.structures.state.Bounds;
 import io.quorate.structures.state.Command.Step;
 import io.quorate.structures.state.Condition;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.structures;
 
+import io.quorate.structures.lease.Lease;
+import io.quorate.structures.session.Session;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -39,10 +41,6 @@ public final class ProcessLease {
     if (!session.equals(user)) {
       throw new IllegalArgumentException("the lease belongs to other Structures");
     }
-    return lease.fence;
-  }
-
-  void surrender() {
-    session.keeper().surrender(lease);
+    return lease.fence();
   }
 }

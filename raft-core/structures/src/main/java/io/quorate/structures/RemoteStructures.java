@@ -4,6 +4,9 @@ package io.quorate.structures;
 import static java.util.Objects.requireNonNull;
 
 import io.quorate.Applied;
+import io.quorate.structures.request.Group;
+import io.quorate.structures.request.ThreadScheduler;
+import io.quorate.structures.session.Session;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.Formats;
 import io.quorate.structures.state.Question;

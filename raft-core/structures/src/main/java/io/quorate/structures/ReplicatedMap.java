@@ -5,6 +5,11 @@ import static java.util.Objects.requireNonNull;
 
 import io.quorate.Codec;
 import io.quorate.model.Bytes;
+import io.quorate.structures.listener.PrefixSubscription;
+import io.quorate.structures.listener.QueryListener;
+import io.quorate.structures.request.WriteTerms;
+import io.quorate.structures.session.Request;
+import io.quorate.structures.session.Session;
 import io.quorate.structures.state.Bounds;
 import io.quorate.structures.state.Condition;
 import io.quorate.structures.state.MapKey;

@@ -11,6 +11,14 @@ import io.quorate.RaftServer;
 import io.quorate.concurrent.Waits;
 import io.quorate.model.Internal;
 import io.quorate.model.RaftRole;
+import io.quorate.structures.lease.Acquisition;
+import io.quorate.structures.lease.LeaseExpirer;
+import io.quorate.structures.request.Failures;
+import io.quorate.structures.request.NodeGroup;
+import io.quorate.structures.request.ThreadScheduler;
+import io.quorate.structures.request.WriteTerms;
+import io.quorate.structures.session.Request;
+import io.quorate.structures.session.Session;
 import io.quorate.structures.state.Bounds;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.Formats;
@@ -64,10 +72,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Futures complete on a thread of the node or the client, which their stages must not block. A
  * blocking method throws an {@link IllegalStateException} there, and has no effect. Callbacks may
  * block: listeners share 16 threads, and each service and each news of a loss gets its own. Up to
- * 1,000 listeners that wait for a lock or a leadership do not count among the 16. If no thread can
- * start, callbacks wait for three reserved threads: one for listeners, one for services and grants,
- * and one only for losses, which also stops the services of deposed leaders. The log says when that
- * happens.
+ * 1,000 listeners that wait for a lock, a leadership, a lease, a watch or {@code whenReady} do not
+ * count among the 16. If no thread can start, callbacks wait for three reserved threads: one for
+ * listeners, one for services and grants, and one only for losses, which also stops the services of
+ * deposed leaders. The log says when that happens.
  *
  * <p>A blocking method runs no other task on the calling thread, also in a
  * {@link java.util.concurrent.ForkJoinPool}. Nor do {@code join} and {@code get} of the futures.
@@ -148,8 +156,13 @@ public final class Structures implements AutoCloseable {
    */
   public ProcessLease processLease() throws InterruptedException {
     session.requireMayBlock();
-    CompletableFuture<ProcessLease> lease = session.processLeases().get();
-    boolean unused = Waits.await(lease, Long.MAX_VALUE);
+    CompletableFuture<ProcessLease> lease = session.processLeases().get(ProcessLease::new);
+    session.scheduler().beginWait();
+    try {
+      boolean unused = Waits.await(lease, Long.MAX_VALUE);
+    } finally {
+      session.scheduler().endWait();
+    }
     return Request.join(lease);
   }
 
@@ -184,12 +197,13 @@ public final class Structures implements AutoCloseable {
    * Closes the structures, and then their node or client. Call this method before you close the
    * {@link RaftServer}, or the locks stay until their leases expire.
    *
-   * <p>It refuses new locks, ends all waits for locks, all listeners and the {@link ProcessLease},
-   * stops the services of leaders, and releases the locks of the calling thread, which loses them
-   * and is told so first. Other holders and the services get ten seconds, in which their renewals,
-   * requests and {@code unlock} work. A holder that remains is told of its loss, and a service is
-   * interrupted. It may still run, so its lock passes on only when its lease has run out, as after
-   * a crash. The same holds for each {@link LockHandle}, for which it does not wait.
+   * <p>It refuses new locks, ends all waits for locks, all listeners, all registrations and the
+   * {@link ProcessLease}, stops the services of leaders, and releases the locks of the calling
+   * thread, which loses them and is told so first. Other holders and the services get ten seconds,
+   * in which their renewals, requests and {@code unlock} work. A holder that remains is told of its
+   * loss, and a service is interrupted. It may still run, so its lock passes on only when its lease
+   * has run out, as after a crash. The same holds for each {@link LockHandle}, for which it does
+   * not wait.
    *
    * <p>It then waits up to three seconds for the stages of {@link FencedLock#whenLost}, and three
    * for the releases, so it takes at most 16 s plus the time to close the node or the client. An

@@ -5,6 +5,7 @@ import static io.quorate.structures.VirtualProcess.LEASE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.structures.session.Session;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.LockName;
 import java.time.Duration;

@@ -4,6 +4,10 @@ package io.quorate.structures;
 import static io.quorate.structures.SimulatedApplication.ELECTION;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.structures.lease.Lease;
+import io.quorate.structures.lease.LeaseExpirer;
+import io.quorate.structures.lease.LeaseKeeper;
+import io.quorate.structures.request.Failures;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.MapKey;
 import io.quorate.structures.state.Question;
@@ -190,7 +194,7 @@ record LeaseDrills(
   private void aHolderOutlastsItsOwnLoad(SimulatedApplication holder, String place) {
     Lease lease = take(holder, "loaded");
     LeaseKeeper keeper = holder.home.session.keeper();
-    AtomicCounter counter = holder.home.structures.counter("load").withFence(lease.fence);
+    AtomicCounter counter = holder.home.structures.counter("load").withFence(lease.fence());
     List<CompletableFuture<Long>> writes = new ArrayList<>();
     holder.home.renewalsWithoutResult = 0;
     holder.home.beforeRenewal = () -> holder.burst(place.equals("remote") ? 4 * BURST : BURST);

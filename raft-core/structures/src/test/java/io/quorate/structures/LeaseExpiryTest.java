@@ -5,6 +5,7 @@ import static io.quorate.structures.VirtualProcess.LEASE;
 import static io.quorate.structures.VirtualProcess.LOCK;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.structures.lease.LeaseExpirer;
 import io.quorate.structures.state.ClaimId;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.LockName;

@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.OutcomeUnknownException;
 import io.quorate.UnavailableException;
+import io.quorate.structures.lease.Acquisition;
+import io.quorate.structures.lease.Lease;
 import io.quorate.structures.state.ClaimId;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.Limits;
@@ -38,7 +40,7 @@ class LeaseTest {
 
     lock.unlock();
     assertThat(waiter.result).as("the waiter has kept its place").isDone();
-    assertThat(waiter.result.join().orElseThrow().fence).isGreaterThan(fence);
+    assertThat(waiter.result.join().orElseThrow().fence()).isGreaterThan(fence);
   }
 
   @Test
@@ -95,7 +97,7 @@ class LeaseTest {
     process.isDelayed = command -> false;
     process.advance(LEASE.dividedBy(2));
     assertThat(waiter.result).isDone();
-    assertThat(waiter.result.join().orElseThrow().fence).isGreaterThan(orphan);
+    assertThat(waiter.result.join().orElseThrow().fence()).isGreaterThan(orphan);
   }
 
   @Test
@@ -163,7 +165,7 @@ class LeaseTest {
     Lease lease = request(/* waits= */ false).result.join().orElseThrow();
     AtomicCounter counter = process.structures.counter("c");
     process.isQueued = Command.Add.class::isInstance;
-    CompletableFuture<Long> earlier = counter.withFence(lease.fence).incrementAndGetAsync();
+    CompletableFuture<Long> earlier = counter.withFence(lease.fence()).incrementAndGetAsync();
     CompletableFuture<Boolean> release = process.session.keeper().release(lease);
     process.advance(LEASE);
     CompletableFuture<Long> later = counter.incrementAndGetAsync();

@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.OutcomeUnknownException;
 import io.quorate.fixtures.Await;
+import io.quorate.structures.lease.Lease;
+import io.quorate.structures.session.Session;
 import io.quorate.structures.state.ClaimId;
 import io.quorate.structures.state.Command;
 import java.lang.ref.WeakReference;

@@ -12,6 +12,8 @@ import io.quorate.memory.MemoryLogStorage;
 import io.quorate.memory.MemoryNetwork;
 import io.quorate.model.NodeId;
 import io.quorate.structures.Site.Place;
+import io.quorate.structures.request.NodeGroup;
+import io.quorate.structures.request.Poller;
 import io.quorate.structures.state.Formats;
 import io.quorate.structures.state.StructuresMachine;
 import java.time.Duration;

@@ -10,6 +10,7 @@ import io.quorate.fixtures.Steady;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.memory.MemoryNetwork;
 import io.quorate.model.NodeId;
+import io.quorate.structures.request.NodeGroup;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.Formats;
 import io.quorate.structures.state.Limits;

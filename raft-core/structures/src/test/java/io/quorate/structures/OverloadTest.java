@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.OverloadedException;
 import io.quorate.fixtures.Await;
 import io.quorate.fixtures.Steady;
+import io.quorate.structures.request.Failures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

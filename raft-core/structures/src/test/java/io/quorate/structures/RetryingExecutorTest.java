@@ -3,6 +3,7 @@ package io.quorate.structures;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.structures.request.RetryingExecutor;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.NodeStoppedException;
+import io.quorate.structures.listener.MapFeeds;
+import io.quorate.structures.listener.SharedReads;
 import io.quorate.structures.state.Bounds;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.structures;
 
-import static io.quorate.structures.Shutdown.GRACE;
 import static io.quorate.structures.VirtualProcess.LEASE;
 import static io.quorate.structures.VirtualProcess.LOCK;
+import static io.quorate.structures.lease.Shutdown.GRACE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.spi.RequestFuture;
+import io.quorate.structures.lease.Acquisition;
+import io.quorate.structures.lease.ClaimRemover;
 import io.quorate.structures.state.ClaimId;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.LockName;

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.structures;
 
-import static io.quorate.structures.ShutdownWaitLimit.FOR_A_HOLDER;
-import static io.quorate.structures.ShutdownWaitLimit.FOR_THE_CLUSTER;
 import static io.quorate.structures.VirtualProcess.LOCK;
+import static io.quorate.structures.lease.ShutdownWaitLimit.FOR_A_HOLDER;
+import static io.quorate.structures.lease.ShutdownWaitLimit.FOR_THE_CLUSTER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.structures.lease.Acquisition;
+import io.quorate.structures.lease.Lease;
 import io.quorate.structures.state.ClaimId;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.LockName;

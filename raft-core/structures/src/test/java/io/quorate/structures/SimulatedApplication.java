@@ -2,6 +2,8 @@
 package io.quorate.structures;
 
 import io.quorate.client.HeldLock;
+import io.quorate.structures.lease.Acquisition;
+import io.quorate.structures.lease.Lease;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.LockName;
 import io.quorate.structures.state.Question;
@@ -102,7 +104,7 @@ final class SimulatedApplication {
     return acquisition.result.thenApply(granted -> {
       Lease lease = granted.orElseThrow();
       oracle.holds(home, lease.lock, () -> home.session.keeper().isHeld(lease));
-      oracle.granted(lease.lock, lease.fence, lease.id);
+      oracle.granted(lease.lock, lease.fence(), lease.id);
       return lease;
     });
   }
@@ -210,7 +212,7 @@ final class SimulatedApplication {
     registered.add(key);
     return home.session
         .processLeases()
-        .get()
+        .get(ProcessLease::new)
         .thenCompose(lease -> home.structures
             .map(SERVICES)
             .withOwner(lease)

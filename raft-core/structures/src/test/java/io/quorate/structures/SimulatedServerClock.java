@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.structures;
 
+import io.quorate.structures.lease.LeaseExpirer;
+import io.quorate.structures.request.Ticker;
 import io.quorate.structures.state.ClaimId;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.LeaseObserver;

@@ -1,0 +1,195 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.structures.listener;
+
+import static java.util.Objects.requireNonNull;
+
+import io.quorate.structures.listener.PrefixSubscription.Next;
+import io.quorate.structures.session.Session;
+import io.quorate.structures.state.Page;
+import io.quorate.structures.state.Question;
+import io.quorate.structures.state.Result;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One chain of watches on the changes of a map, for all listeners whose prefixes begin with its
+ * own. It never waits for a listener. The monitor of the {@link MapFeeds} guards it.
+ */
+final class MapFeed {
+  /** After this time, a listener that is ahead checks that no repair has lost what it has seen. */
+  private static final Duration WATCH_TIME = Duration.ofSeconds(10);
+
+  final String prefix;
+  private final Session session;
+  private final String map;
+  private final NavigableMap<String, Set<PrefixSubscription>> byPrefix = new TreeMap<>();
+  private final Set<PrefixSubscription> ahead = new LinkedHashSet<>();
+  private final Runnable nextWatch = this::watch;
+  private volatile long cursor = ListenerLifecycle.NOTHING_KNOWN;
+  private volatile boolean isEnded;
+  private volatile @Nullable CompletableFuture<?> watch;
+
+  MapFeed(Session session, String map, String prefix) {
+    this.session = session;
+    this.map = map;
+    this.prefix = prefix;
+  }
+
+  static String describe(String map, String prefix) {
+    return "the prefix \"" + prefix + "\" of the map \"" + map + "\"";
+  }
+
+  long cursor() {
+    return cursor;
+  }
+
+  void add(PrefixSubscription listener) {
+    byPrefix.computeIfAbsent(listener.prefix, first -> new LinkedHashSet<>(2)).add(listener);
+  }
+
+  void addAhead(PrefixSubscription listener) {
+    ahead.add(listener);
+  }
+
+  boolean removeAndEndIfLast(PrefixSubscription listener) {
+    ahead.remove(listener);
+    Set<PrefixSubscription> others = requireNonNull(byPrefix.get(listener.prefix));
+    others.remove(listener);
+    if (others.isEmpty()) {
+      byPrefix.remove(listener.prefix);
+    }
+    if (byPrefix.isEmpty()) {
+      isEnded = true;
+      session.scheduler().schedule(this::cancel, 0);
+    }
+    return isEnded;
+  }
+
+  /** Watches on the timer, because watches that end at once would otherwise nest. */
+  void watchSoon() {
+    session.scheduler().schedule(nextWatch, 0);
+  }
+
+  private void cancel() {
+    CompletableFuture<?> open = watch;
+    if (open != null) {
+      open.cancel(false);
+    }
+  }
+
+  private void watch() {
+    if (isEnded) {
+      return;
+    }
+    Question question = new Question.Changes(map, prefix, cursor);
+    CompletableFuture<Optional<Result>> change =
+        session.listeners().watch(new Question.Watch(question, cursor), WATCH_TIME);
+    watch = change;
+    CompletableFuture<?> unused = change
+        .thenAccept(found -> found.ifPresentOrElse(
+            result -> onPage(SharedReads.Answer.to(question, result)),
+            () -> wakeAhead(Long.MAX_VALUE)))
+        .whenComplete((done, failure) -> {
+          if (failure == null) {
+            session.scheduler().runSurely(nextWatch);
+          } else if (!isEnded) {
+            session.retryListener(describe(map, prefix), failure, nextWatch);
+          }
+        });
+  }
+
+  private void wakeAhead(long upTo) {
+    List<PrefixSubscription> readers;
+    synchronized (session.feeds()) {
+      readers = new ArrayList<>(ahead.size());
+      ahead.removeIf(listener -> {
+        if (listener.onFeedAt(upTo) == Next.ASK) {
+          readers.add(listener);
+        }
+        return !listener.isAhead();
+      });
+    }
+    askFor(readers);
+  }
+
+  /** Uses no iterator, because a listener that a full heap leaves out would never ask again. */
+  private static void askFor(List<PrefixSubscription> readers) {
+    for (int i = 0; i < readers.size(); i++) {
+      readers.get(i).ask();
+    }
+  }
+
+  private record Offer(PrefixSubscription listener, Runnable call) {}
+
+  /**
+   * Allocates before it moves the cursor, so that a page can be repeated after a lack of memory.
+   */
+  private void onPage(SharedReads.Answer page) {
+    List<Runnable> calls;
+    List<PrefixSubscription> readers;
+    synchronized (session.feeds()) {
+      List<Offer> offers = new ArrayList<>();
+      match(page).forEach((own, keys) -> {
+        SharedReads.Answer part = new SharedReads.Answer(page.result(), keys);
+        requireNonNull(byPrefix.get(own))
+            .forEach(each -> offers.add(new Offer(each, each.callFor(part))));
+      });
+      calls = new ArrayList<>(offers.size());
+      readers = new ArrayList<>(offers.size());
+      boolean offersKeys = page.result().isYes() && session.reads().hasRoom();
+      long before = cursor;
+      cursor = page.result().number();
+      for (int i = 0; i < offers.size(); i++) {
+        Offer offer = offers.get(i);
+        Next next = offer.listener.onNews(before, cursor, offersKeys);
+        if (next == Next.TELL_KEYS) {
+          calls.add(offer.call);
+        } else if (next == Next.ASK) {
+          readers.add(offer.listener);
+        }
+      }
+    }
+    session.reads().deliver(page, calls);
+    askFor(readers);
+    wakeAhead(cursor);
+  }
+
+  /** Returns the keys of a page by the prefixes that they concern. A gap concerns all. */
+  private Map<String, List<Page.Key>> match(SharedReads.Answer page) {
+    Map<String, List<Page.Key>> concerned = new LinkedHashMap<>();
+    if (!page.result().isYes()) {
+      byPrefix.keySet().forEach(own -> concerned.put(own, List.of()));
+    }
+    for (Page.Key key : page.keys()) {
+      String own = byPrefix.floorKey(key.key());
+      while (own != null) {
+        if (key.key().startsWith(own)) {
+          concerned.computeIfAbsent(own, first -> new ArrayList<>()).add(key);
+          own = byPrefix.lowerKey(own);
+        } else {
+          own = byPrefix.floorKey(commonStart(own, key.key()));
+        }
+      }
+    }
+    return concerned;
+  }
+
+  /** Requires that neither text begins with the other. */
+  private static String commonStart(String one, String other) {
+    int length = 0;
+    while (one.charAt(length) == other.charAt(length)) {
+      length++;
+    }
+    return one.substring(0, length);
+  }
+}

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.structures.request;
+
+import io.quorate.CommandFailedException;
+import io.quorate.NodeStoppedException;
+import io.quorate.RaftException;
+import io.quorate.spi.RequestFuture;
+import io.quorate.structures.LimitExceededException;
+import io.quorate.structures.LockOwnershipLostException;
+import io.quorate.structures.state.Result;
+import io.quorate.text.LegacyPhrases;
+import io.quorate.text.Printable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
+
+/** The meaning of failed and refused requests. */
+public final class Failures {
+  private Failures() {}
+
+  /** Returns the exception that a future has wrapped. */
+  public static RuntimeException unwrap(Throwable failure) {
+    boolean isWrapper =
+        failure instanceof CompletionException || failure instanceof ExecutionException;
+    Throwable cause = isWrapper && failure.getCause() != null ? failure.getCause() : failure;
+    return cause instanceof RuntimeException unchecked ? unchecked : new CompletionException(cause);
+  }
+
+  public static boolean mayHaveApplied(Throwable failure) {
+    return unwrap(failure) instanceof RaftException raft && raft.mayHaveApplied();
+  }
+
+  /** Returns whether the same request can succeed later. */
+  public static boolean isTransient(Throwable failure) {
+    RuntimeException cause = unwrap(failure);
+    return cause instanceof RaftException
+        && !(cause instanceof CommandFailedException)
+        && !(cause instanceof NodeStoppedException);
+  }
+
+  /** Returns the result, or throws the exception for a refusal. */
+  public static Result requireAccepted(Result result) {
+    return switch (result.status()) {
+      case YES, NO, QUEUED -> result;
+      case OVER_LIMIT -> throw new LimitExceededException(Printable.line(result.text()));
+      case STALE_FENCE -> throw staleFence(result.number());
+      case OLD_VERSION -> throw oldVersion((int) result.number() + 1);
+    };
+  }
+
+  static LockOwnershipLostException staleFence(long fence) {
+    return new LockOwnershipLostException(
+        "the fencing token " + fence + " does not belong to a present holder or leader");
+  }
+
+  /** Returns whether a server of an earlier release has refused a question that it cannot read. */
+  public static boolean isFromOldServer(Throwable failure) {
+    return String.valueOf(unwrap(failure).getMessage())
+        .contains(LegacyPhrases.UNKNOWN_KIND + "question");
+  }
+
+  static UnsupportedOperationException oldVersion(int needed) {
+    return new UnsupportedOperationException(
+        (needed == 2 ? "a LeasedLock" : "a transaction or a ProcessLease") + " needs version "
+            + needed
+            + " of the group of the structures: upgrade all servers, and then raise the version (docs/compatibility.md)");
+  }
+
+  /** Explains the failure of a question that servers of preview 4 do not know. */
+  public static RuntimeException explainNewQuestion(Throwable failure) {
+    return isFromOldServer(failure)
+        ? new UnsupportedOperationException(
+            "this read of the structures needs a later release: upgrade all servers",
+            unwrap(failure))
+        : unwrap(failure);
+  }
+
+  public static IllegalStateException closed() {
+    return new IllegalStateException("the Structures are closed");
+  }
+
+  /** Sends a request, and turns what it throws at once into a failure of its future. */
+  public static <T> CompletableFuture<T> attempt(Supplier<CompletableFuture<T>> request) {
+    try {
+      return request.get();
+    } catch (RuntimeException | OutOfMemoryError e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  /** Repeats a step until the heap has room for it. A full heap is a likely cause of a loss. */
+  public static <T> T despiteFullHeap(Supplier<T> step) {
+    while (true) {
+      try {
+        return step.get();
+      } catch (OutOfMemoryError e) {
+        RequestFuture.awaitMemory();
+      }
+    }
+  }
+}

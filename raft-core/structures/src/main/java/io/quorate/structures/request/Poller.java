@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.structures.request;
+
+import io.quorate.structures.state.Question;
+import io.quorate.structures.state.Result;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Watches that fall back to reads. The room for watches is shared with other users of the client or
+ * the server, who may keep it for ever, so a refused watch must not just be repeated.
+ *
+ * <p>The reads take turns and few are in flight, so that they cannot crowd out other requests. Safe
+ * for use by any thread.
+ */
+public final class Poller {
+  public static final int MAX_IN_FLIGHT = 64;
+  private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+  private record Poll(Question.Watch watch, CompletableFuture<Optional<Result>> change) {}
+
+  private final Group group;
+  private final Scheduler scheduler;
+  private final Throttle reads;
+
+  public Poller(Group group, Scheduler scheduler) {
+    this.group = group;
+    this.scheduler = scheduler;
+    this.reads = new Throttle(scheduler, MAX_IN_FLIGHT);
+  }
+
+  /**
+   * Waits for a change, like {@link Group#watch}. Without room for a watch, it reads once after a
+   * pause, and completes empty if nothing has changed.
+   */
+  public CompletableFuture<Optional<Result>> watch(Question.Watch watch, Duration timeout) {
+    Poll poll = new Poll(watch, new CompletableFuture<>());
+    CompletableFuture<Optional<Result>> waiting =
+        Failures.attempt(() -> group.watch(watch, timeout));
+    CompletableFuture<?> unused = poll.change.whenComplete((any, e) -> waiting.cancel(false));
+    unused = waiting.whenComplete((answer, failure) -> {
+      if (failure == null) {
+        poll.change.complete(answer);
+      } else if (Failures.isTransient(failure)) {
+        // A remote client reports a server without room as unavailable.
+        scheduler.schedule(() -> reads.submit(() -> read(poll)), PAUSE_NANOS);
+      } else {
+        poll.change.completeExceptionally(failure);
+      }
+    });
+    return poll.change;
+  }
+
+  private CompletableFuture<?> read(Poll poll) {
+    if (poll.change.isDone()) {
+      return poll.change;
+    }
+    return Failures.attempt(() -> group.read(poll.watch.question()))
+        .whenComplete((now, failure) -> {
+          if (failure == null) {
+            poll.change.complete(
+                Optional.of(now).filter(any -> now.number() != poll.watch.known()));
+          } else {
+            poll.change.completeExceptionally(failure);
+          }
+        });
+  }
+}

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.structures.request;
+
+import io.quorate.spi.RequestFuture;
+import io.quorate.structures.session.Session;
+import java.util.concurrent.Executor;
+
+/** The clock and the threads of a {@link Session}, which tests replace by virtual time. */
+public interface Scheduler extends Ticker {
+  /** A task cannot be cancelled, so a longer wait takes steps that let go of what has ended. */
+  long MAX_DELAY_NANOS = 10_000_000_000L;
+
+  /**
+   * Runs a task on the timer that must not be lost. It waits while the heap is full, so the caller
+   * must hold no monitor: the threads that could free memory may need it.
+   */
+  default void runSurely(Runnable task) {
+    while (true) {
+      try {
+        schedule(task, 0);
+        return;
+      } catch (OutOfMemoryError e) {
+        RequestFuture.awaitMemory();
+      }
+    }
+  }
+
+  /** Returns the executor for listeners, which may block. It also works after the close. */
+  Executor callbacks();
+
+  /**
+   * Returns the executor that starts services and completes futures. While threads can start, no
+   * task waits for another. It also works after the close.
+   */
+  Executor leaseCallbacks();
+
+  /**
+   * Returns an executor like {@link #leaseCallbacks} that tells holders of their losses, and stops
+   * the services of deposed leaders. If no thread can start, its tasks wait only for each other.
+   */
+  Executor losses();
+
+  /** Returns whether the calling thread runs a callback. */
+  boolean isCallbackThread();
+
+  /**
+   * Notes that the calling thread begins to wait for a lock or a leadership. If it runs a listener,
+   * another thread takes its place until {@link #endWait}.
+   */
+  default void beginWait() {}
+
+  default void endWait() {}
+
+  void close();
+}
