@@ -28,6 +28,8 @@ import java.util.function.Function;
  *     send(handle.getFence()).whenComplete((sent, failure) -> handle.releaseAsync()));
  * }</pre>
  *
+ * <p>Guide: <a href="{@docRoot}/../use/locks.html">docs/use/locks.md</a>.
+ *
  * <p>It shares its name, its tokens and its queue with the {@link FencedLock} of that name, whose
  * queries also tell about handles. It is not reentrant. Anybody who knows the name and the token
  * can renew or release the lock of a handle, but never that of a {@code FencedLock}.
@@ -37,8 +39,10 @@ import java.util.function.Function;
  * a handle has no idempotency key. If your answer with the token is lost, the caller's next request
  * waits for that lease, so give such callers a short lease that they renew.
  *
- * <p>If 60 % of the lease has passed when this process learns of the grant, it gives the lock back.
- * A call that waits then tries again, and {@link #tryAcquire()} throws an
+ * <h2>Corner cases</h2>
+ *
+ * If 60 % of the lease has passed when this process learns of the grant, it gives the lock back. A
+ * call that waits then tries again, and {@link #tryAcquire()} throws an
  * {@link io.quorate.UnavailableException}. The process skips this check for a lease below 100 ms. A
  * lease of a few milliseconds can be over before the answer arrives, so call
  * {@link LockHandle#isHeld} before you rely on such a handle.
@@ -210,7 +214,7 @@ public final class LeasedLock {
 
   @SuppressWarnings("FutureReturnValueIgnored") // Nobody waits for the cleanup, which is retried.
   private <T> CompletableFuture<T> async(long nanos, Function<Optional<LockHandle>, T> meaning) {
-    CompletableFuture<T> future = session.newFuture();
+    CompletableFuture<T> future = session.newWait();
     Acquisition acquisition = request(nanos);
     // The timer may end the wait, and must never run the user's stages.
     CompletableFuture<?> unused = acquisition

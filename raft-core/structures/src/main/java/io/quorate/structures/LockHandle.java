@@ -32,8 +32,9 @@ public final class LockHandle implements AutoCloseable {
    * Returns whether this process counts the lock as held, without a request. It does so for 85 % of
    * the lease after its own last renewal. It also turns false within about a quarter of the lease
    * of the process if the cluster no longer knows the handle, as after a release by another
-   * process. One read in that time checks all handles. A loss is logged at once if the handle is
-   * renewed automatically, and otherwise when you ask the handle.
+   * process, provided that this process reaches the cluster. One read in that time checks all
+   * handles. A loss is logged at once if the handle is renewed automatically, and otherwise when
+   * you ask the handle.
    */
   public boolean isHeld() {
     return session.handles().isHeld(handle);

@@ -9,8 +9,9 @@ import java.util.concurrent.CompletableFuture;
  * The lease on which the {@linkplain ReplicatedMap#withOwner ephemeral entries} of a process hang,
  * like a session of ZooKeeper. The process renews it together with its locks. It ends, and its
  * entries vanish, if the process dies, is cut off for about a lease, or closes its
- * {@link Structures}. {@link Structures#processLease} then gives a new one. Safe for use by any
- * thread.
+ * {@link Structures}. {@link Structures#processLease} then gives a new one. For service discovery,
+ * prefer {@link ReplicatedMap#register}, whose entry also outlasts an outage of the cluster. Safe
+ * for use by any thread.
  */
 public final class ProcessLease {
   private final Session session;
@@ -31,7 +32,9 @@ public final class ProcessLease {
 
   /**
    * Returns a future like {@link FencedLock#whenLost}, which completes when {@link #isHeld} turns
-   * false. It does not report that somebody has overwritten or removed an entry.
+   * false. Each call returns a future whose stages get a task of their own, so they may block
+   * without hiding the loss from other callers. It does not report that somebody has overwritten or
+   * removed an entry.
    */
   public CompletableFuture<Void> whenLost() {
     return session.keeper().whenLost(lease);

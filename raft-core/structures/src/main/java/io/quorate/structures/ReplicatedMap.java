@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.quorate.Codec;
 import io.quorate.model.Bytes;
+import io.quorate.structures.lease.RegisteredEntry;
 import io.quorate.structures.listener.PrefixSubscription;
 import io.quorate.structures.listener.QueryListener;
 import io.quorate.structures.request.WriteTerms;
@@ -30,6 +31,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * A linearizable map of a whole cluster, with compare-and-set, expiry and watches. Its methods
  * follow {@link java.util.concurrent.ConcurrentMap}.
+ *
+ * <pre>{@code
+ * ReplicatedMap<String> settings = structures.map("settings", Codec.utf8());
+ * settings.put("colour", "red");
+ * }</pre>
+ *
+ * <p>Guide: <a href="{@docRoot}/../use/maps.html">docs/use/maps.md</a>.
  *
  * <p>A key has 1 to 1,024 bytes in UTF-8. A value is never null, and has at most 1 MiB. Values are
  * compared by their bytes, so prefer {@link #compareAndSet} if equal values can have different
@@ -110,6 +118,23 @@ public final class ReplicatedMap<V> {
     long owner = requireNonNull(lease, "lease").fenceIn(session);
     return new ReplicatedMap<>(
         session, name, values, new WriteTerms(terms.fence(), terms.ttlMillis(), owner));
+  }
+
+  /**
+   * Keeps an entry in this map for as long as this process lives. The call does not block, and also
+   * works while the cluster is unavailable. {@link Registration#whenReady} tells when the entry is
+   * written.
+   *
+   * @throws IllegalStateException in a view with a token, a time to live or an owner, or if the
+   *     {@link Structures} are closed
+   */
+  public Registration<V> register(String key, V value) {
+    if (!terms.equals(WriteTerms.NONE)) {
+      throw new IllegalStateException(
+          "register does not work with withFence, withTtl or withOwner: use the map itself");
+    }
+    return new Registration<>(
+        RegisteredEntry.start(session, new MapKey(name, key), encode(value)), this::encode);
   }
 
   /** Begins one write over several keys, with the token, time to live and owner of this view. */
@@ -286,12 +311,13 @@ public final class ReplicatedMap<V> {
    * is written, removed or has expired, across outages. It always ends at the newest state of each
    * key, and may skip the states before it, also a key that came and went.
    *
-   * <p>The listeners of a process share their watches and reads. If a process listens to more than
-   * four separate prefixes of a map, it fetches all changes of that map. Each server remembers
-   * about the last 50,000 changed keys of all maps, or fewer if the keys are long. If the listener
-   * has missed more, or a server has restored a snapshot, the entries are listed again, and the
-   * listener learns the differences. The process keeps the keys in memory for that, once for each
-   * listener.
+   * <p>A write is sent only to the processes that listen to it. A listener shares the watch of an
+   * earlier one whose prefix covers its own, and keeps that watch when the other is closed. If a
+   * process listens to more than 128 separate prefixes, it may fetch all changes of a map of which
+   * it has more than four. Each server remembers about the last 50,000 changed keys of all maps, or
+   * fewer if the keys are long. If the listener has missed more, or a server has restored a
+   * snapshot, the entries are listed again, and the listener learns the differences. The process
+   * keeps the keys in memory for that, once for each listener.
    *
    * @param prefix an empty string for the whole map
    * @param listener gets a key and its state, which is absent after a removal or an expiry. It runs

@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -38,7 +39,7 @@ record LeaseDrills(
   /** More writes than the window of a simulated session, or than the small budget of a server. */
   private static final int BURST = 40;
 
-  void run() {
+  void run(SplittableRandom random) {
     Settings settings = host.settings();
     // Without these, a removed server may depose each leader, or nobody may replace one.
     if (!settings.preVote() || !settings.timers()) {
@@ -53,6 +54,9 @@ record LeaseDrills(
       aHolderOutlastsItsOwnLoad(members.get((int) (settings.seed() % members.size())), "embedded");
     } else if (loadsClient(settings)) {
       aHolderOutlastsItsOwnLoad(newRemote.get(), "remote");
+    }
+    if (hasRoomForSessions(settings) && !host.hasUndoneCommands()) {
+      new OutageDrill(host, oracle, running()).run(random);
     }
   }
 
@@ -75,10 +79,14 @@ record LeaseDrills(
     return settings.clientSessions() > 10;
   }
 
-  private void listenersEndAtTheNewestState() {
-    List<SimulatedApplication> running = Stream.concat(members.stream(), remote.stream())
+  private List<SimulatedApplication> running() {
+    return Stream.concat(members.stream(), remote.stream())
         .filter(each -> each.home.process.isAlive() && !each.home.session.isClosing())
         .toList();
+  }
+
+  private void listenersEndAtTheNewestState() {
+    List<SimulatedApplication> running = running();
     host.runUntil(
         () -> running.stream()
             .allMatch(each -> each.ready.values().stream().allMatch(CompletableFuture::isDone)

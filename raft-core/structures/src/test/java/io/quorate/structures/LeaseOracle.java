@@ -25,6 +25,7 @@ final class LeaseOracle {
   private static final long MILLI = 1_000_000;
 
   final Duration lease;
+  final OutageOracle outages;
 
   private record Holder(SimulatedSession process, LockName lock, BooleanSupplier counts) {}
 
@@ -47,6 +48,7 @@ final class LeaseOracle {
   LeaseOracle(ResidentHost<?, ?, ?> host, Duration lease) {
     this.host = host;
     this.lease = lease;
+    this.outages = new OutageOracle(host, this);
   }
 
   /** Notes that a server has applied a command of version 2, as it will all that are sent later. */
@@ -69,6 +71,7 @@ final class LeaseOracle {
   }
 
   void confirmed(Command command, Result result, long sentAt) {
+    outages.confirmed(command, sentAt);
     if (command instanceof Command.Acquire acquire) {
       promise(acquire.id(), sentAt, acquire.leaseMillis());
     } else if (command instanceof Command.Renew renew) {
@@ -105,9 +108,9 @@ final class LeaseOracle {
     holders.add(new Holder(process, lock, counts));
   }
 
-  /** Returns whether somebody has sent the release of a handle, which ends its hold. */
-  boolean isReleased(long fence) {
-    return releasedAt.containsKey(fence);
+  /** Returns whether somebody has sent the release of a claim or a handle, which ends its hold. */
+  boolean isReleased(Object key) {
+    return releasedAt.containsKey(key);
   }
 
   /** Checks that each earlier holder has given the lock up, or has had its whole lease. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.Codec;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.Formats;
+import io.quorate.structures.state.LockName;
 import io.quorate.structures.state.Result;
 import io.quorate.structures.state.StructuresMachine;
 import io.quorate.testing.simulation.PlanRunner;
@@ -60,7 +61,12 @@ class LeaseSimulationTest {
               "task refused");
     }
     if (tally.runs() >= 20) {
-      assertThat(tally.outcomes()).containsKeys("entry of a dead process gone", "handle revoked");
+      assertThat(tally.outcomes())
+          .containsKeys(
+              "entry of a dead process gone",
+              "handle revoked",
+              "outage outlasted",
+              "an outage ends no registration");
     }
   }
 
@@ -136,6 +142,21 @@ class LeaseSimulationTest {
                 Command.NO_FENCE)
             : command;
     requireFound(settings -> true, expire, "a live entry exists");
+  }
+
+  @Test
+  @Tag("thorough")
+  void registrationsThatAnOutageEndsAreFound() {
+    UnaryOperator<Command> asProcess =
+        command -> command instanceof Command.Acquire claim && claim.lock().isOfRegistration()
+            ? new Command.Acquire(
+                claim.id(),
+                LockName.ofProcess(claim.id().owner(), -claim.id().number()),
+                claim.leaseMillis(),
+                claim.waits(),
+                claim.label())
+            : command;
+    requireFound(settings -> true, asProcess, "an outage ends no registration");
   }
 
   /** Runs with a codec that knows no urgent commands, and that may change what it reads. */

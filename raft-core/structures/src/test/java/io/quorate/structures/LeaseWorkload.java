@@ -46,8 +46,7 @@ final class LeaseWorkload implements Resident<Command, Result, StructuresMachine
   public StructuresMachine stateMachine() {
     SimulatedServerClock clock =
         new SimulatedServerClock(1 + LeaseOracle.DRIFT * rates.nextDouble(), () -> host);
-    StructuresMachine machine =
-        new StructuresMachine(null, clock.observer(() -> oracle.onVersion2()), () -> 3);
+    StructuresMachine machine = new StructuresMachine(null, clock.observer(() -> oracle), () -> 3);
     clocks.put(machine, clock);
     return machine;
   }
@@ -90,11 +89,16 @@ final class LeaseWorkload implements Resident<Command, Result, StructuresMachine
     for (int i = 0; i < REMOTE_PROCESSES; i++) {
       disturbLater(startRemote());
     }
+    long outage = OutageDrill.drawNanos(random, oracle);
+    long room = host.settings().chaosNanos() - outage;
+    if (room > 0 && random.nextInt(3) == 0) {
+      host.after(random.nextLong(room), () -> OutageDrill.beginOutage(host, random, outage));
+    }
   }
 
   @Override
   public void onServerStarted(ResidentProcess<Command, Result> process, StructuresMachine machine) {
-    clocks.get(machine).start(process);
+    clocks.get(machine).start(process, oracle);
     embedded.add(start(process));
   }
 
@@ -106,7 +110,7 @@ final class LeaseWorkload implements Resident<Command, Result, StructuresMachine
         .filter(each -> !each.home.process.isAlive() || each.home.session.isClosing())
         .flatMap(each -> each.registered.stream())
         .toList();
-    new LeaseDrills(host, oracle, members, remote, orphans, this::startRemote).run();
+    new LeaseDrills(host, oracle, members, remote, orphans, this::startRemote).run(random);
   }
 
   private SimulatedApplication startRemote() {

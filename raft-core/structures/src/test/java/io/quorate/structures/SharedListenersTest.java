@@ -51,10 +51,40 @@ class SharedListenersTest {
     process.advance(SECOND.multipliedBy(5));
     assertThat(process.mostOpenReads).isEqualTo(SharedReads.MAX_IN_FLIGHT);
 
-    assertThat(requestsFor("s4711/host")).isEqualTo(MapFeeds.MAX_NARROW_FEEDS + 1);
+    assertThat(requestsFor("s4711/host")).isOne();
     assertThat(calls).isEqualTo(4);
     all.forEach(Subscription::close);
     assertThat(requestsFor("s1")).isZero();
+  }
+
+  @Test
+  void aWriteOfAnotherPrefixCostsNothingUpToTheLimitOfFeeds() {
+    for (int i = 0; i < MapFeeds.MAX_NARROW_FEEDS; i++) {
+      listen("s" + i + "/");
+    }
+    process.advance(SECOND);
+    assertThat(requestsFor("other")).isZero();
+    assertThat(requestsFor("s100/host")).isOne();
+    List.of("t", "u").forEach(this::listen);
+    process.advance(SECOND);
+    assertThat(requestsFor("other")).isOne();
+  }
+
+  @Test
+  void aListenerThatIsAheadOfASleepingFeedComesToRest() {
+    process.endsWatches = true;
+    listen("k");
+    process.advance(SECOND);
+    writeOthers(3);
+    listen("k1");
+    for (int i = 0; i < 60; i++) {
+      process.reads = i == 15 ? 0 : process.reads;
+      writeOthers(1);
+      process.advance(SECOND);
+    }
+    assertThat(process.reads).isZero();
+    assertThat(requestsFor("k1")).isOne();
+    assertThat(calls).isEqualTo(2);
   }
 
   @Test
@@ -138,7 +168,7 @@ class SharedListenersTest {
           assertThat(copy.entries).isEqualTo(truth.subMap(copy.prefix, copy.prefix + "~"));
           assertThat(copy.hasGoneBack).isFalse();
         }
-        assertThat(requestsFor("other")).isLessThanOrEqualTo(MapFeeds.MAX_NARROW_FEEDS + 1);
+        assertThat(requestsFor("other")).isLessThanOrEqualTo(copies.size());
       }
     }
   }

@@ -40,6 +40,9 @@ final class SimulatedApplication {
   /** The keys of all ephemeral entries that this process has tried to write. */
   final List<String> registered = new ArrayList<>();
 
+  /** The newest value of each registration by its key, or null after its close. */
+  final Map<String, String> announced = new TreeMap<>();
+
   /** The services that have started and not stopped. */
   int services;
 
@@ -79,6 +82,7 @@ final class SimulatedApplication {
     later(2, this::writeWithTtl);
     later(0.5, this::register);
     later(0.5, this::transact);
+    later(0.5, this::announce);
     later(0.5, () -> List.of("device0", "device1").forEach(this::keepHandle));
   }
 
@@ -230,6 +234,31 @@ final class SimulatedApplication {
       } else {
         later(0.5, this::register);
       }
+    });
+  }
+
+  private void announce() {
+    String key = "announced" + random.nextLong();
+    registered.add(key);
+    announced.put(key, "first");
+    changeLater(key, home.structures.map(SERVICES).register(key, "first"));
+  }
+
+  private void changeLater(String key, Registration<String> registration) {
+    later(1, () -> {
+      int action = random.nextInt(8);
+      if (action == 0) {
+        registration.close();
+        announced.put(key, null);
+        announce();
+        return;
+      } else if (action < 3) {
+        anyProcess.get().map(SERVICES).deleteAsync(key);
+      } else {
+        announced.put(key, "v" + random.nextLong());
+        registration.update(announced.get(key));
+      }
+      changeLater(key, registration);
     });
   }
 

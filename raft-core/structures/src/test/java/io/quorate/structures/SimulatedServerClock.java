@@ -25,18 +25,28 @@ final class SimulatedServerClock implements Ticker {
     this.expirer = new LeaseExpirer(this);
   }
 
-  void start(ResidentProcess<Command, Result> started) {
+  void start(ResidentProcess<Command, Result> started, LeaseOracle oracle) {
     process = started;
-    expirer.start(new LeaseExpirer.Server(process::propose, () -> host.get().leads(process)));
+    expirer.start(new LeaseExpirer.Server(
+        command -> {
+          long sentAt = host.get().now();
+          return process.propose(command).thenRun(() -> oracle.outages.confirmed(command, sentAt));
+        },
+        () -> host.get().leads(process)));
   }
 
-  /** Returns the observer for the state machine. The action runs for each lease of version 2. */
-  LeaseObserver observer(Runnable onLease) {
+  /** Returns the observer for the state machine. It also tells the oracle. */
+  LeaseObserver observer(Supplier<LeaseOracle> oracle) {
     return new LeaseObserver() {
       @Override
       public void onRenewed(ClaimId id, long stamp, long millis) {
-        onLease.run();
+        oracle.get().onVersion2();
         expirer.onRenewed(id, stamp, millis);
+      }
+
+      @Override
+      public void onRegistrationRenewed(ClaimId id, long stamp, long millis) {
+        expirer.onRegistrationRenewed(id, stamp, millis);
       }
 
       @Override
@@ -46,6 +56,7 @@ final class SimulatedServerClock implements Ticker {
 
       @Override
       public void onEnded(ClaimId id) {
+        oracle.get().outages.onEnded(id);
         expirer.onEnded(id);
       }
 

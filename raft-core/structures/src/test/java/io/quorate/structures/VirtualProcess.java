@@ -76,10 +76,16 @@ final class VirtualProcess implements Group, Scheduler {
 
   boolean isLeader = true;
 
+  /** Until this time, the commands of the server wait, and those of the session fail. */
+  private long outageEndsAt;
+
   /** The commands that were applied. */
   final List<Command> log = new ArrayList<>();
 
   int watchesBegun;
+
+  /** Whether watches end at their timeouts. */
+  boolean endsWatches;
 
   /** Runs before a task is given to the timer, and may throw. */
   Runnable beforeSchedule = () -> {};
@@ -144,6 +150,11 @@ final class VirtualProcess implements Group, Scheduler {
         .forEach(Runnable::run);
   }
 
+  void outage(Duration duration) {
+    outageEndsAt = now + duration.toNanos();
+    advance(duration);
+  }
+
   Result apply(Command command) {
     fireTimers();
     Result result = machine.apply(new Entry<>(1, 1, time(), command, version));
@@ -175,7 +186,7 @@ final class VirtualProcess implements Group, Scheduler {
 
   @Override
   public CompletableFuture<Applied<Result>> propose(Command command) {
-    if (isDelayed.test(command)) {
+    if (now < outageEndsAt || isDelayed.test(command)) {
       delayed.add(command);
       return CompletableFuture.failedFuture(new OutcomeUnknownException("no answer"));
     }
@@ -227,6 +238,9 @@ final class VirtualProcess implements Group, Scheduler {
     watches.add(look);
     var unused = change.whenComplete((any, failure) -> watches.remove(look));
     look.run();
+    if (endsWatches) {
+      schedule(() -> change.complete(Optional.empty()), timeout.toNanos());
+    }
     return watchDelay == null
         ? change
         : change.thenApplyAsync(same -> same, task -> schedule(task, watchDelay.getAsLong()));
@@ -279,7 +293,10 @@ final class VirtualProcess implements Group, Scheduler {
 
   /** The server is near the log, so the delays of the session do not concern it. */
   private CompletableFuture<?> proposeExpiry(Command command) {
-    return CompletableFuture.completedFuture(apply(command));
+    return now < outageEndsAt
+        ? CompletableFuture.supplyAsync(
+            () -> apply(command), task -> schedule(task, outageEndsAt - now))
+        : CompletableFuture.completedFuture(apply(command));
   }
 
   private void fireTimers() {

@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Every server counts, so a new leader prolongs no lease. Followers propose a little later,
  * because the leader may be a witness, or may have begun to count at its restart. One request is in
- * flight at a time. Safe for use by any thread.
+ * flight at a time. The lease of a registration gets here only when its {@link RegistrationTimers}
+ * have found it over. Safe for use by any thread.
  */
 public final class LeaseExpirer implements LeaseObserver {
   public static final long FOLLOWER_DELAY_NANOS = MILLISECONDS.toNanos(500);
@@ -63,6 +64,7 @@ public final class LeaseExpirer implements LeaseObserver {
 
   private final Ticker ticker;
   private final long origin;
+  private final RegistrationTimers registrations;
   private final Map<ClaimId, Timer> timers = new HashMap<>();
   private final NavigableSet<Timer> queue =
       new TreeSet<>(comparingLong((Timer timer) -> timer.dueAt).thenComparing(timer -> timer.id));
@@ -80,11 +82,14 @@ public final class LeaseExpirer implements LeaseObserver {
   public LeaseExpirer(Ticker ticker) {
     this.ticker = ticker;
     this.origin = ticker.nanos();
+    this.registrations =
+        new RegistrationTimers(this, ticker, (id, stamp) -> onRenewed(id, stamp, 0));
   }
 
   /** Begins to propose. A node restores its snapshot before anybody can reach it. */
   public synchronized void start(Server started) {
     server = started;
+    registrations.start(started);
     wakeForFirst(0);
   }
 
@@ -106,6 +111,12 @@ public final class LeaseExpirer implements LeaseObserver {
   }
 
   @Override
+  public synchronized void onRegistrationRenewed(ClaimId id, long stamp, long millis) {
+    onEnded(id);
+    registrations.onRenewed(id, stamp, MILLISECONDS.toNanos(millis));
+  }
+
+  @Override
   public synchronized void onShortened(ClaimId id, long millis) {
     Timer timer = timers.get(id);
     if (timer != null) {
@@ -117,6 +128,7 @@ public final class LeaseExpirer implements LeaseObserver {
 
   @Override
   public synchronized void onEnded(ClaimId id) {
+    registrations.onEnded(id);
     Timer timer = timers.remove(id);
     if (timer != null) {
       queue.remove(timer);
@@ -125,6 +137,7 @@ public final class LeaseExpirer implements LeaseObserver {
 
   @Override
   public synchronized void onCleared() {
+    registrations.onCleared();
     timers.clear();
     queue.clear();
   }

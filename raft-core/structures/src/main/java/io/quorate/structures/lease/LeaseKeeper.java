@@ -122,7 +122,8 @@ public final class LeaseKeeper {
   /** Reads the clock itself, because a process that was paused can run before its timer does. */
   public boolean isHeld(Lease lease) {
     synchronized (this) {
-      if (lease.phase != Phase.HELD || ageOf(lease) < trustNanos) {
+      // A registration excludes nobody, so it is renewed until the servers have ended it.
+      if (lease.phase != Phase.HELD || ageOf(lease) < trustNanos || lease.lock.isOfRegistration()) {
         return lease.phase == Phase.HELD;
       }
     }
@@ -339,7 +340,10 @@ public final class LeaseKeeper {
     };
     CompletableFuture<?> task = Failures.despiteFullHeap(() -> {
       forget(lease);
-      return CompletableFuture.runAsync(tell, scheduler.losses());
+      // Components that know nothing of each other share the lease of their process.
+      return lease.lock.isOfProcess()
+          ? lost.fireSeparately(scheduler.losses(), afterwards)
+          : CompletableFuture.runAsync(tell, scheduler.losses());
     });
     telling.put(lease.id.number(), task);
     CompletableFuture<?> unused = task.thenRun(() -> told(lease));

@@ -2,6 +2,7 @@
 package io.quorate.structures.lease;
 
 import io.quorate.spi.RequestFuture;
+import io.quorate.structures.request.Failures;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -9,6 +10,9 @@ import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,6 +96,83 @@ final class LossSignal {
         return;
       } catch (OutOfMemoryError e) {
         RequestFuture.awaitMemory(); // Nobody else would tell the holder.
+      }
+    }
+  }
+
+  /**
+   * Completes each future that is in use in a task of its own, so that no stage can delay those of
+   * another future. The result completes when all stages and then the action have run.
+   */
+  CompletableFuture<Void> fireSeparately(Executor tasks, Runnable afterwards) {
+    CompletableFuture<Void> told = new CompletableFuture<>();
+    CompletableFuture<Void> done = told.thenRun(afterwards);
+    Supplier<List<LossFuture>> take = this::takeAll;
+    Relay relay = new Relay(tasks, told);
+    tasks.execute(() -> relay.begin(Failures.despiteFullHeap(take)));
+    return done;
+  }
+
+  /**
+   * Each task starts the next before it runs any stage, so only stages that block need many
+   * threads.
+   */
+  private static final class Relay implements Runnable {
+    private final Executor tasks;
+    private final CompletableFuture<Void> told;
+    private final AtomicInteger running = new AtomicInteger(1);
+
+    // Only the newest task writes these.
+    private List<LossFuture> open = List.of();
+    private int inUse;
+    private int next;
+
+    Relay(Executor tasks, CompletableFuture<Void> told) {
+      this.tasks = tasks;
+      this.told = told;
+    }
+
+    /** Waiters go ahead of stages, because the tasks wait for each other if no thread can start. */
+    void begin(List<LossFuture> all) {
+      open = all;
+      for (int pass = 0; pass < 2; pass++) {
+        for (int i = inUse; i < all.size(); i++) {
+          LossFuture future = all.get(i);
+          if (future.hasStage ? pass == 1 : future.getNumberOfDependents() > 0) {
+            Collections.swap(all, inUse++, i);
+          }
+        }
+      }
+      startNext();
+      complete(inUse, all.size());
+    }
+
+    @Override
+    public void run() {
+      int own = next++;
+      startNext();
+      complete(own, own + 1);
+    }
+
+    private void startNext() {
+      if (next < inUse) {
+        running.incrementAndGet();
+        tasks.execute(this);
+      }
+    }
+
+    private void complete(int from, int until) {
+      int i = from;
+      while (i < until) {
+        try {
+          open.get(i).complete(null);
+          i++;
+        } catch (OutOfMemoryError e) {
+          RequestFuture.awaitMemory();
+        }
+      }
+      if (running.decrementAndGet() == 0) {
+        told.complete(null);
       }
     }
   }

@@ -29,7 +29,7 @@ public abstract class ListenerLifecycle implements Subscription, Session.Activit
   ListenerLifecycle(Session session, Object subject) {
     this.session = session;
     this.subject = subject;
-    this.ready = session.newFuture();
+    this.ready = session.newWait();
   }
 
   /** Asks for the first or the next news. */
@@ -45,6 +45,7 @@ public abstract class ListenerLifecycle implements Subscription, Session.Activit
 
   @Override
   public final CompletableFuture<Void> whenReady() {
+    session.scheduler().expectWait(ready); // A future does not learn of a wait through allOf.
     return ready.copy();
   }
 

@@ -29,6 +29,9 @@ final class MapFeed {
   /** After this time, a listener that is ahead checks that no repair has lost what it has seen. */
   private static final Duration WATCH_TIME = Duration.ofSeconds(10);
 
+  /** No cursor has this value, so a watch that knows it ends at once. */
+  private static final long NO_CURSOR = Long.MIN_VALUE;
+
   final String prefix;
   private final Session session;
   private final String map;
@@ -37,6 +40,10 @@ final class MapFeed {
   private final Runnable nextWatch = this::watch;
   private volatile long cursor = ListenerLifecycle.NOTHING_KNOWN;
   private volatile boolean isEnded;
+
+  /** Whether listeners are ahead, by changes of other keys that the watch sleeps through. */
+  private volatile boolean mustCatchUp;
+
   private volatile @Nullable CompletableFuture<?> watch;
 
   MapFeed(Session session, String map, String prefix) {
@@ -92,13 +99,13 @@ final class MapFeed {
       return;
     }
     Question question = new Question.Changes(map, prefix, cursor);
-    CompletableFuture<Optional<Result>> change =
-        session.listeners().watch(new Question.Watch(question, cursor), WATCH_TIME);
+    CompletableFuture<Optional<Result>> change = session
+        .listeners()
+        .watch(new Question.Watch(question, mustCatchUp ? NO_CURSOR : cursor), WATCH_TIME);
     watch = change;
     CompletableFuture<?> unused = change
         .thenAccept(found -> found.ifPresentOrElse(
-            result -> onPage(SharedReads.Answer.to(question, result)),
-            () -> wakeAhead(Long.MAX_VALUE)))
+            result -> onPage(SharedReads.Answer.to(question, result)), this::onSilence))
         .whenComplete((done, failure) -> {
           if (failure == null) {
             session.scheduler().runSurely(nextWatch);
@@ -106,6 +113,12 @@ final class MapFeed {
             session.retryListener(describe(map, prefix), failure, nextWatch);
           }
         });
+  }
+
+  private void onSilence() {
+    synchronized (session.feeds()) {
+      mustCatchUp = !ahead.isEmpty();
+    }
   }
 
   private void wakeAhead(long upTo) {
@@ -161,7 +174,8 @@ final class MapFeed {
     }
     session.reads().deliver(page, calls);
     askFor(readers);
-    wakeAhead(cursor);
+    wakeAhead(mustCatchUp ? Long.MAX_VALUE : cursor);
+    mustCatchUp = false;
   }
 
   /** Returns the keys of a page by the prefixes that they concern. A gap concerns all. */

@@ -14,12 +14,16 @@ import java.util.Map;
  */
 public final class MapFeeds {
   /**
-   * A feed of a prefix fetches only its own values, but each write of the map wakes it. So further
-   * prefixes share one feed of the whole map.
+   * A feed of a prefix fetches only its own values, but takes one of the watches that waiters and
+   * the user need too. So further prefixes share one feed of their whole map.
    */
-  public static final int MAX_NARROW_FEEDS = 4;
+  public static final int MAX_NARROW_FEEDS = 128;
+
+  /** Each map may have so many narrow feeds, whatever the other maps have. */
+  private static final int MIN_NARROW_FEEDS = 4;
 
   private final Map<String, List<MapFeed>> byMap = new HashMap<>();
+  private int count;
 
   public MapFeed join(PrefixSubscription listener) {
     List<MapFeed> feeds = byMap.computeIfAbsent(listener.map, first -> new ArrayList<>());
@@ -28,10 +32,11 @@ public final class MapFeeds {
         .findFirst()
         .orElse(null);
     if (feed == null) {
-      feed = new MapFeed(
-          listener.session, listener.map, feeds.size() < MAX_NARROW_FEEDS ? listener.prefix : "");
+      boolean hasRoom = count < MAX_NARROW_FEEDS || feeds.size() < MIN_NARROW_FEEDS;
+      feed = new MapFeed(listener.session, listener.map, hasRoom ? listener.prefix : "");
       feed.watchSoon();
       feeds.add(feed);
+      count++;
     }
     feed.add(listener);
     return feed;
@@ -41,6 +46,7 @@ public final class MapFeeds {
     if (feed.removeAndEndIfLast(listener)) {
       List<MapFeed> feeds = requireNonNull(byMap.get(listener.map));
       feeds.remove(feed);
+      count--;
       if (feeds.isEmpty()) {
         byMap.remove(listener.map);
       }

@@ -3,6 +3,7 @@ package io.quorate.structures.request;
 
 import io.quorate.spi.RequestFuture;
 import io.quorate.structures.session.Session;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /** The clock and the threads of a {@link Session}, which tests replace by virtual time. */
@@ -44,12 +45,15 @@ public interface Scheduler extends Ticker {
   boolean isCallbackThread();
 
   /**
-   * Notes that the calling thread begins to wait for a lock or a leadership. If it runs a listener,
-   * another thread takes its place until {@link #endWait}.
+   * Notes that the calling thread begins to wait for something that may need a listener. If it runs
+   * a listener, another thread takes its place until {@link #endWait}.
    */
   default void beginWait() {}
 
   default void endWait() {}
+
+  /** Works like {@link #beginWait}, but until a future completes. */
+  default void expectWait(CompletableFuture<?> future) {}
 
   void close();
 }

@@ -8,6 +8,7 @@ import io.quorate.text.LogQueue;
 import io.quorate.text.SafeLogger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -58,7 +59,7 @@ public final class ThreadScheduler implements Scheduler {
   private final Executor forLeases = withReserve(leaseCallbacks);
   private final Executor forLosses = withReserve(leaseCallbacks);
 
-  /** The threads for listeners that wait for a lock or a leadership. */
+  /** The threads for listeners that wait for the structures. */
   private int waiting;
 
   private boolean lacksSpares;
@@ -169,6 +170,17 @@ public final class ThreadScheduler implements Scheduler {
   @Override
   public void endWait() {
     countWaiting(-1);
+  }
+
+  @Override
+  public void expectWait(CompletableFuture<?> future) {
+    if (!future.isDone()
+        && Thread.currentThread() instanceof CallbackThread thread
+        && thread.owner != null) {
+      ThreadScheduler owner = thread.owner;
+      owner.resize(1);
+      CompletableFuture<?> unused = future.whenComplete((any, failure) -> owner.resize(-1));
+    }
   }
 
   private static void countWaiting(int change) {

@@ -20,6 +20,7 @@ import io.quorate.structures.request.Failures;
 import io.quorate.structures.request.Group;
 import io.quorate.structures.request.Poller;
 import io.quorate.structures.request.Scheduler;
+import io.quorate.structures.request.Throttle;
 import io.quorate.structures.request.VersionGate;
 import io.quorate.structures.request.WriteQueue;
 import io.quorate.structures.state.Command;
@@ -62,6 +63,9 @@ public final class Session {
   private final Shutdown shutdown;
   private final ProcessLeaseKeeper processLeases;
   private final String label;
+  private final long owner;
+  private final AtomicLong lastRegistration = new AtomicLong();
+  private final Throttle registrationChecks;
   private final AtomicLong nextWarningAt;
 
   /** Waiters and listeners have a poller each, so that neither kind waits behind the other. */
@@ -96,6 +100,8 @@ public final class Session {
   /** Creates a session whose claims have this owner, which no other session may have. */
   public Session(Group group, Scheduler scheduler, Duration lease, long owner, String label) {
     this.label = label;
+    this.owner = owner;
+    this.registrationChecks = new Throttle(scheduler, 64);
     this.processLeases = new ProcessLeaseKeeper(this, owner);
     this.group = group;
     this.scheduler = scheduler;
@@ -135,6 +141,14 @@ public final class Session {
 
   public ProcessLeaseKeeper processLeases() {
     return processLeases;
+  }
+
+  public LockName newRegistrationName() {
+    return LockName.ofRegistration(owner, lastRegistration.incrementAndGet());
+  }
+
+  public Throttle registrationChecks() {
+    return registrationChecks;
   }
 
   /** Returns the default label of holders. */
@@ -227,6 +241,11 @@ public final class Session {
     return probe.newIncompleteFuture();
   }
 
+  /** Returns a future like {@link #newFuture} for a long wait, which holds up no other listener. */
+  public <T> CompletableFuture<T> newWait() {
+    return new WaitFuture<>(this::isLibraryThread, scheduler);
+  }
+
   /** Returns the future of a request after the close. Stages that depend on it are of its kind. */
   <T> CompletableFuture<T> refuseClosed() {
     CompletableFuture<T> future = newFuture();
@@ -241,7 +260,10 @@ public final class Session {
       return refuseClosed();
     }
     CompletableFuture<Optional<Result>> change = group.watch(watch, timeout);
-    CompletableFuture<Optional<T>> meant = change.thenApply(result -> result.map(meaning));
+    CompletableFuture<Void> begun = newWait();
+    begun.complete(null);
+    CompletableFuture<Optional<T>> meant =
+        begun.thenCombine(change, (none, result) -> result.map(meaning));
     CompletableFuture<?> unused = meant.whenComplete((value, failure) -> change.cancel(false));
     return meant;
   }

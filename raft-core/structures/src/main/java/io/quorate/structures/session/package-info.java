@@ -25,7 +25,7 @@
  * order:
  *
  * <ol>
- *   <li>{@code Candidate} or {@code ProcessLeaseKeeper}
+ *   <li>{@code Candidate}, {@code RegisteredEntry} or {@code ProcessLeaseKeeper}
  *   <li>{@code Acquisition} or {@code HandleKeeper}
  *   <li>{@code LeaseKeeper} or {@code HandleRenewer}
  *   <li>{@code ClaimRemover} or {@code LossSignal}

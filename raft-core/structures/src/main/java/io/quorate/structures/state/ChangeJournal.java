@@ -22,6 +22,11 @@ final class ChangeJournal {
   static final int MAX_BYTES = 8 << 20;
   private static final int RECORD_OVERHEAD = 128;
 
+  /**
+   * A watch passes over at most so many changes of other keys, because each look reads them again.
+   */
+  static final int MAX_SKIPPED = 128;
+
   /** The changes of one map after the cursor {@code floor}. */
   private static final class Changes {
     final String map;
@@ -42,6 +47,16 @@ final class ChangeJournal {
 
   private long bytes;
 
+  private final PrefixWatches watches = new PrefixWatches();
+
+  /**
+   * All watches must move their cursors beyond this version, or they would fall out of the journal.
+   * It is set whenever a quarter of the journal has been written.
+   */
+  private long mark;
+
+  private long bytesSinceMark;
+
   /** The cursor of the maps that have not changed since a snapshot was restored. */
   private final long restoredAt;
 
@@ -60,9 +75,34 @@ final class ChangeJournal {
     changes.keys.put(version, key.key());
     order.add(changes);
     bytes += sizeOf(key.map(), key.key());
+    watches.onChanged(key);
+    bytesSinceMark += sizeOf(key.map(), key.key());
+    if (bytesSinceMark > MAX_BYTES / 4) {
+      bytesSinceMark = 0;
+      mark = version;
+      watches.wakeAll();
+    }
     while (bytes > MAX_BYTES) {
       forgetOldest(order.remove());
     }
+  }
+
+  /** Names the key of a watch, and returns whether that watch has nothing to learn yet. */
+  boolean keepsWaiting(Question.Changes asked) {
+    watches.waitFor(asked.map(), asked.prefix());
+    Map<Long, String> changes = since(asked.map(), asked.cursor());
+    if (changes == null) {
+      return false;
+    }
+    int skipped = 0;
+    for (Map.Entry<Long, String> change : changes.entrySet()) {
+      if (change.getValue().startsWith(asked.prefix())
+          || change.getKey() <= mark
+          || ++skipped > MAX_SKIPPED) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Returns the cursor of the present state of a map. */

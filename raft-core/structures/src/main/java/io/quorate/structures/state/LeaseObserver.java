@@ -14,6 +14,11 @@ public interface LeaseObserver {
    */
   default void onRenewed(ClaimId id, long stamp, long millis) {}
 
+  /** Works like {@link #onRenewed} for a registration, whose lease no outage may end. */
+  default void onRegistrationRenewed(ClaimId id, long stamp, long millis) {
+    onRenewed(id, stamp, millis);
+  }
+
   /** Notes that a lease lasts for at most this time from now. */
   default void onShortened(ClaimId id, long millis) {}
 

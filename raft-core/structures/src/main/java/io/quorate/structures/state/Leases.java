@@ -33,7 +33,16 @@ final class Leases {
     long stamp = claim.stamp() + 1;
     long longest = old == null ? millis : Math.max(old.millis(), millis);
     locks.replace(claim, claim.withTerm(claim.kind(), stamp, longest));
-    observer.onRenewed(claim.id(), stamp, millis);
+    announce(claim, stamp, millis);
+  }
+
+  /** Lets this server count a lease from now. */
+  void announce(Claim claim, long stamp, long millis) {
+    if (claim.lock() != null && claim.lock().isOfRegistration()) {
+      observer.onRegistrationRenewed(claim.id(), stamp, millis);
+    } else {
+      observer.onRenewed(claim.id(), stamp, millis);
+    }
   }
 
   Result expire(Command.Expire expire, long now) {

@@ -4,6 +4,7 @@ package io.quorate.structures.state;
 /** The name of a lock. An election is a lock too, and has names of its own. */
 public record LockName(boolean isElection, String name) implements Comparable<LockName> {
   private static final String PROCESS = "\0process ";
+  private static final String REGISTRATION = PROCESS + "registration ";
 
   public LockName {
     Bounds.name(name);
@@ -12,6 +13,15 @@ public record LockName(boolean isElection, String name) implements Comparable<Lo
   /** Returns the election whose only candidate stands for the life of a process. */
   public static LockName ofProcess(long owner, long number) {
     return new LockName(true, PROCESS + Long.toHexString(owner) + "/" + number);
+  }
+
+  /** Returns the election of one registration. Preview 5 takes it for that of a process. */
+  public static LockName ofRegistration(long owner, long number) {
+    return new LockName(true, REGISTRATION + Long.toHexString(owner) + "/" + number);
+  }
+
+  public boolean isOfRegistration() {
+    return isElection && name.startsWith(REGISTRATION);
   }
 
   public boolean isOfProcess() {
@@ -34,6 +44,9 @@ public record LockName(boolean isElection, String name) implements Comparable<Lo
 
   @Override
   public String toString() {
+    if (isOfRegistration()) {
+      return "the lease of a registration";
+    }
     return isOfProcess()
         ? "the lease of this process"
         : (isElection ? "the election \"" : "the lock \"") + name + "\"";

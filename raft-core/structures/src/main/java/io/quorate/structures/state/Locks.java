@@ -181,7 +181,7 @@ final class Locks {
     announce(claim);
     Claim.Term term = claim.term();
     if (term != null) {
-      observer.onRenewed(claim.id(), term.stamp(), term.millis());
+      leases.announce(claim, term.stamp(), term.millis());
     }
     if (claim.lock() == null) {
       tombstones++;

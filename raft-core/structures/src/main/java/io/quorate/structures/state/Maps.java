@@ -43,7 +43,7 @@ final class Maps {
   private final Map<String, NavigableSet<String>> keysByMap = new HashMap<>();
   private final NavigableSet<Item> byDeadline =
       new TreeSet<>(comparingLong(Item::deadline).thenComparingLong(Item::version));
-  private final ChangeJournal journal;
+  final ChangeJournal journal;
   private final Owners owners;
   private long bytes;
 
@@ -311,7 +311,6 @@ final class Maps {
     long version = sequence.next(now);
     journal.add(key, version);
     WatchKeys.changed(slotOf(key));
-    WatchKeys.changed(key.map());
     return version;
   }
 

@@ -62,7 +62,8 @@ public sealed interface Question {
 
   /**
    * The value is a {@link Page} with the present states of keys that have changed since a cursor,
-   * and the number is the next cursor. The status is NO if the server does not know the changes.
+   * and the number is the next cursor. The status is NO if the server does not know the changes. A
+   * watch that knows the cursor may sleep through the changes of other keys.
    */
   record Changes(String map, String prefix, long cursor) implements Question {
     public Changes {

@@ -238,8 +238,10 @@ public final class StructuresMachine
       WatchKeys.waitFor(claim.id());
     } else if (question instanceof Question.Holder holder) {
       WatchKeys.waitFor(holder.lock());
-    } else if (question instanceof Question.Changes changes) {
-      WatchKeys.waitFor(changes.map());
+    } else if (question instanceof Question.Changes changes
+        && state.maps.journal.keepsWaiting(changes)
+        && watch.known() == changes.cursor()) {
+      return Optional.empty();
     }
     Result answer = answer(question);
     return answer.number() == watch.known() ? Optional.empty() : Optional.of(answer);

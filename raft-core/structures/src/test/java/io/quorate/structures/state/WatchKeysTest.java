@@ -9,9 +9,11 @@ import io.quorate.testing.TestCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -36,6 +38,7 @@ class WatchKeysTest {
       unused = watch(new Question.Holder(new LockName(false, "other" + i)));
       unused = watch(new Question.ClaimState(new ClaimId(1_000_000, i)));
     }
+    var unusedPrefix = watch(new Question.Changes("m", "other", 0));
     looks.set(0);
     cluster.propose(acquire(1));
     cluster.propose(acquire(2));
@@ -68,6 +71,27 @@ class WatchKeysTest {
     cluster.await(watch(new Question.Lookup(KEY)));
   }
 
+  @Test
+  void aWriteWakesEachPrefixOfItsKey() {
+    requireWoken(
+        write(new MapKey("m", "a/b"), Bytes.utf8("v"), 0),
+        Stream.of("", "a", "a/", "a/b")
+            .map(prefix -> new Question.Changes("m", prefix, 0))
+            .toArray(Question[]::new));
+  }
+
+  @Test
+  void aQuietPrefixMovesItsCursorBeforeTheJournalForgetsIt() {
+    var quiet = watch(new Question.Changes("m", "quiet", 0));
+    cluster.propose(write(KEY, Bytes.utf8("v"), 0));
+    assertThat(quiet).isNotDone();
+    Command elsewhere = write(new MapKey("busy", "x".repeat(1024)), Bytes.EMPTY, 0);
+    for (int i = 0; i < ChangeJournal.MAX_BYTES / 4 / 1024; i++) {
+      var unused = cluster.node(cluster.leader()).propose(elsewhere);
+    }
+    assertThat(cluster.await(quiet).orElseThrow().isYes()).isTrue();
+  }
+
   private void requireWoken(Command command, Question... questions) {
     List<CompletableFuture<?>> watches = new ArrayList<>();
     for (Question question : questions) {
@@ -77,12 +101,12 @@ class WatchKeysTest {
     watches.forEach(cluster::await);
   }
 
-  private CompletableFuture<?> watch(Question question) {
+  private CompletableFuture<Optional<Result>> watch(Question question) {
     Question.Watch watch = new Question.Watch(
         question, cluster.read(state -> state.answer(question).number()));
     StructuresMachine machine = cluster.stateMachine(cluster.leader());
     int before = looks.get();
-    CompletableFuture<?> change = cluster
+    var change = cluster
         .node(cluster.leader())
         .readWhen(
             () -> {

@@ -11,6 +11,7 @@ import io.quorate.testing.simulation.client.Clients;
 import io.quorate.testing.simulation.client.RemoteClient;
 import io.quorate.testing.simulation.machine.Incarnation;
 import io.quorate.testing.simulation.machine.NumberedCommand;
+import io.quorate.testing.simulation.plan.Action;
 import io.quorate.testing.simulation.plan.Settings;
 import io.quorate.testing.simulation.run.Run;
 import io.quorate.testing.simulation.time.Clock;
@@ -117,6 +118,12 @@ public final class ResidentHost<C, R, S extends StateMachine<C, R>> {
    */
   public boolean hasUndoneCommands() {
     return !run.oracle().failures().undone().isEmpty();
+  }
+
+  /** Injects a fault into each server. */
+  public void injectEverywhere(Function<NodeId, Action.Fault> fault) {
+    Faults<C, R, S> faults = new Faults<>(run, world.servers(), world.network());
+    world.servers().all().forEach(server -> faults.inject(fault.apply(server.id())));
   }
 
   /** Starts a remote process. */

@@ -1,0 +1,285 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.structures.lease;
+
+import io.quorate.NodeStoppedException;
+import io.quorate.concurrent.Waits;
+import io.quorate.model.Bytes;
+import io.quorate.structures.request.Failures;
+import io.quorate.structures.request.Scheduler;
+import io.quorate.structures.request.Ticker;
+import io.quorate.structures.request.WriteTerms;
+import io.quorate.structures.session.Session;
+import io.quorate.structures.state.Command;
+import io.quorate.structures.state.Condition;
+import io.quorate.structures.state.MapKey;
+import io.quorate.structures.state.Question;
+import io.quorate.structures.state.Result;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The keeper of one registered entry. Safe for use by any thread.
+ *
+ * <p>The entry hangs on a claim of its own. So the end of that claim removes the entry exactly if
+ * nobody else has written it since, and the servers refuse a write that arrives after the close.
+ *
+ * <p>One round runs at a time: it gets a claim if there is none, reads the key, and writes if the
+ * key is absent or has not yet had the newest value. The write demands the state that was read, so
+ * that a late one cannot undo a later update.
+ */
+public final class RegisteredEntry implements Session.Activity {
+  private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(3);
+
+  private final Session session;
+  private final MapKey key;
+  private final Runnable nextTick = this::planTick;
+  private final Runnable round = this::beginRound;
+
+  // Guarded by this.
+  private Bytes value;
+
+  /** The number of the newest value, and that of the last one that was written. */
+  private long wanted = 1;
+
+  private long written;
+
+  /** The futures that callers wait for, by the numbers of their values. */
+  private final NavigableMap<Long, CompletableFuture<Void>> waits = new TreeMap<>();
+
+  /** The number of the last value that a round has tried. All later values share one future. */
+  private long tried;
+
+  private @Nullable Acquisition claim;
+  private boolean isRunning;
+
+  /** Why the registration has ended, or null. */
+  private @Nullable RuntimeException end;
+
+  private RegisteredEntry(Session session, MapKey key, Bytes value) {
+    this.session = session;
+    this.key = key;
+    this.value = value;
+  }
+
+  public static RegisteredEntry start(Session session, MapKey key, Bytes value) {
+    RegisteredEntry entry = new RegisteredEntry(session, key, value);
+    if (!session.register(entry)) {
+      throw Failures.closed();
+    }
+    session.scheduler().runSurely(entry::tick);
+    return entry;
+  }
+
+  public synchronized CompletableFuture<Void> update(Bytes next) {
+    value = next;
+    wanted = tried + 1;
+    return whenWritten();
+  }
+
+  public synchronized CompletableFuture<Void> whenWritten() {
+    CompletableFuture<Void> future = session.newWait();
+    if (end != null) {
+      future.completeExceptionally(end);
+    } else if (written == wanted) {
+      future.complete(null);
+    } else {
+      if (!waits.containsKey(wanted)) {
+        session.scheduler().schedule(round, 0);
+      }
+      return waits.computeIfAbsent(wanted, first -> future).copy();
+    }
+    return future;
+  }
+
+  public void close() {
+    CompletableFuture<?> removed = endWith(new IllegalStateException("the registration is closed"));
+    if (!session.scheduler().isCallbackThread()) {
+      session.awaitBriefly(removed, CLOSE_PATIENCE);
+    }
+  }
+
+  @Override
+  public CompletableFuture<?> stop() {
+    CompletableFuture<?> unused =
+        endWith(Failures.closed()); // The shutdown waits for all removals.
+    return CompletableFuture.completedFuture(null);
+  }
+
+  private CompletableFuture<?> endWith(RuntimeException reason) {
+    Acquisition last;
+    synchronized (this) {
+      end = end == null ? reason : end;
+      last = claim;
+    }
+    CompletableFuture<?> removed =
+        last == null ? CompletableFuture.completedFuture(null) : last.abandon();
+    session.unregister(this);
+    tell(Long.MAX_VALUE, reason);
+    return removed;
+  }
+
+  private void tick() {
+    Ticker.planSurely(nextTick);
+    beginRound();
+  }
+
+  private synchronized void planTick() {
+    if (end == null) {
+      long nanos = session.keeper().length().toNanos() / 4;
+      session.scheduler().schedule(this::tick, Math.min(nanos, Scheduler.MAX_DELAY_NANOS));
+    }
+  }
+
+  private void beginRound() {
+    long number;
+    synchronized (this) {
+      if (isRunning || end != null) {
+        return;
+      }
+      isRunning = true;
+      number = wanted;
+    }
+    try {
+      CompletableFuture<?> unused = lease()
+          .thenCompose(this::checkInTurn)
+          .handle((isDone, failure) -> {
+            endRound(number, failure == null && isDone, failure);
+            return null;
+          });
+    } catch (RuntimeException | OutOfMemoryError e) {
+      endRound(number, /* isDone= */ false, e);
+    }
+  }
+
+  private synchronized CompletableFuture<Lease> lease() {
+    if (end != null) {
+      return CompletableFuture.failedFuture(end);
+    }
+    if (claim == null || hasEnded(claim.result)) {
+      claim = Acquisition.start(
+          session,
+          new Acquisition.Wish(
+              session.newRegistrationName(),
+              /* waitNanos= */ Long.MAX_VALUE,
+              session.label(),
+              null,
+              0,
+              /* version= */ 3));
+      CompletableFuture<?> unused = claim
+          .result
+          .thenCompose(granted -> session.keeper().whenLost(granted.orElseThrow()))
+          .thenRun(() -> session.scheduler().runSurely(round));
+    }
+    return claim.result.thenApply(Optional::orElseThrow);
+  }
+
+  private boolean hasEnded(CompletableFuture<Optional<Lease>> grant) {
+    return grant.isDone()
+        && (grant.isCompletedExceptionally()
+            || Waits.join(grant).filter(session.keeper()::isHeld).isEmpty());
+  }
+
+  private CompletableFuture<Boolean> checkInTurn(Lease lease) {
+    CompletableFuture<Lease> turn = new CompletableFuture<>();
+    CompletableFuture<Boolean> checked = turn.thenCompose(this::check);
+    session.registrationChecks().submit(() -> {
+      turn.complete(lease);
+      return checked;
+    });
+    return checked;
+  }
+
+  /** Completes with false if a write was needed, and has not taken place. */
+  private CompletableFuture<Boolean> check(Lease lease) {
+    boolean overwrites;
+    synchronized (this) {
+      overwrites = written < wanted;
+    }
+    Question question = overwrites ? new Question.Lookup(key) : new Question.Contains(key);
+    return session.group().read(question).thenCompose(seen -> {
+      if (!seen.isYes()) {
+        return write(lease, Condition.ABSENT);
+      }
+      return overwrites
+          ? write(lease, Condition.hasVersion(seen.number()))
+          : CompletableFuture.completedFuture(true);
+    });
+  }
+
+  private CompletableFuture<Boolean> write(Lease lease, Condition condition) {
+    long number;
+    Command write;
+    synchronized (this) {
+      if (end != null) {
+        return CompletableFuture.failedFuture(end);
+      }
+      number = wanted;
+      tried = wanted;
+      write = new WriteTerms(Command.NO_FENCE, 0, lease.fence)
+          .write(key, condition, value, /* returnsPrevious= */ false);
+    }
+    return session.group().propose(write).thenApply(applied -> {
+      Result result = applied.result();
+      if (result.status() == Result.Status.STALE_FENCE) {
+        session.keeper().forget(lease);
+        return false;
+      }
+      if (Failures.requireAccepted(result).isYes()) {
+        synchronized (this) {
+          written = number;
+        }
+        tell(number, null);
+      }
+      return result.isYes();
+    });
+  }
+
+  private void endRound(long number, boolean isDone, @Nullable Throwable failure) {
+    boolean isBehind;
+    synchronized (this) {
+      isRunning = false;
+      if (end != null) {
+        return;
+      }
+      isBehind = written < wanted;
+    }
+    RuntimeException cause = failure == null ? null : Failures.unwrap(failure);
+    if (cause instanceof NodeStoppedException) {
+      CompletableFuture<?> unused = endWith(cause);
+    } else if (cause != null && !Failures.isTransient(cause)) {
+      tell(number, cause); // The next tick tries again.
+    } else if (isDone && isBehind) {
+      session.scheduler().runSurely(round);
+    } else if (!isDone && (isBehind || cause == null)) {
+      session.retryLater(round);
+    }
+    if (cause != null) {
+      session.warn("Cannot confirm the registration of " + key, cause);
+    }
+  }
+
+  /** Completes the futures up to a number, on threads where their stages may block. */
+  private void tell(long upTo, @Nullable RuntimeException failure) {
+    List<CompletableFuture<Void>> due;
+    synchronized (this) {
+      Map<Long, CompletableFuture<Void>> head = waits.headMap(upTo, true);
+      due = List.copyOf(head.values());
+      head.clear();
+    }
+    for (CompletableFuture<Void> future : due) {
+      session.scheduler().leaseCallbacks().execute(() -> {
+        if (failure == null) {
+          future.complete(null);
+        } else {
+          future.completeExceptionally(failure);
+        }
+      });
+    }
+  }
+}
