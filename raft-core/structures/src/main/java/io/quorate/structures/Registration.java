@@ -27,9 +27,11 @@ import java.util.function.Function;
  * <h2>Corner cases</h2>
  *
  * A registration counts as one of the {@linkplain Structures.Builder#maxLockRequests lock
- * requests}, and reads its key four times in a lease, and at least every ten seconds. Its writes
- * are outside the order of the other writes of its thread. A server of preview 5 counts an outage
- * as a part of the lease, so beside such a server the entry can be missing for a moment after one.
+ * requests}, and reads its key four times in a lease, and at least every ten seconds. Each future
+ * stays in memory until it completes, so during an outage, wait for one before you ask for many
+ * more. The writes of a registration are outside the order of the other writes of its thread. A
+ * server of preview 5 counts an outage as a part of the lease, so beside such a server the entry
+ * can be missing for a moment after one.
  *
  * @param <V> type of the value
  */

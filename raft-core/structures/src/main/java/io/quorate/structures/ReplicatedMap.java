@@ -313,7 +313,7 @@ public final class ReplicatedMap<V> {
    *
    * <p>A write is sent only to the processes that listen to it. A listener shares the watch of an
    * earlier one whose prefix covers its own, and keeps that watch when the other is closed. If a
-   * process listens to more than 128 separate prefixes, it may fetch all changes of a map of which
+   * process listens to more than 16 separate prefixes, it may fetch all changes of a map of which
    * it has more than four. Each server remembers about the last 50,000 changed keys of all maps, or
    * fewer if the keys are long. If the listener has missed more, or a server has restored a
    * snapshot, the entries are listed again, and the listener learns the differences. The process

@@ -9,8 +9,10 @@ import io.quorate.structures.session.Session;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.LockName;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** Entries that live as long as their process, in virtual time. */
@@ -41,6 +43,22 @@ class EphemeralEntriesTest {
     map.withOwner(process.structures.processLease()).set("a", "again");
     process.advance(LEASE.multipliedBy(5));
     assertThat(map.get("a")).isEqualTo("again");
+  }
+
+  @Test
+  void stagesThatBlockTakeABoundedNumberOfTasksAndAllRun() throws Exception {
+    ProcessLease lease = process.structures.processLease();
+    AtomicInteger blocked = new AtomicInteger();
+    List<Integer> counts = new ArrayList<>();
+    for (int i = 0; i < 300; i++) {
+      var unused = lease.whenLost().thenRun(() -> {
+        counts.add(blocked.incrementAndGet());
+        process.advance(Duration.ZERO); // The other tasks run while this one has not returned.
+        blocked.decrementAndGet();
+      });
+    }
+    process.outage(LEASE);
+    assertThat(counts).hasSize(300).contains(256).doesNotContain(257);
   }
 
   @Test

@@ -39,12 +39,23 @@ record LeaseDrills(
   /** More writes than the window of a simulated session, or than the small budget of a server. */
   private static final int BURST = 40;
 
-  void run(SplittableRandom random) {
+  void run(LeaseWorkload.Scope scope, SplittableRandom random) {
     Settings settings = host.settings();
     // Without these, a removed server may depose each leader, or nobody may replace one.
     if (!settings.preVote() || !settings.timers()) {
       return;
     }
+    if (scope == LeaseWorkload.Scope.EVERYTHING) {
+      drillLocksAndListeners(settings);
+    } else {
+      theEntriesOfEndedProcessesAreGone();
+    }
+    if (hasRoomForSessions(settings) && !host.hasUndoneCommands()) {
+      new OutageDrill(host, oracle, running()).run(random);
+    }
+  }
+
+  private void drillLocksAndListeners(Settings settings) {
     listenersEndAtTheNewestState();
     if (hasRoomForSessions(settings)) {
       theLockOfADeadHolderBecomesFree();
@@ -54,9 +65,6 @@ record LeaseDrills(
       aHolderOutlastsItsOwnLoad(members.get((int) (settings.seed() % members.size())), "embedded");
     } else if (loadsClient(settings)) {
       aHolderOutlastsItsOwnLoad(newRemote.get(), "remote");
-    }
-    if (hasRoomForSessions(settings) && !host.hasUndoneCommands()) {
-      new OutageDrill(host, oracle, running()).run(random);
     }
   }
 

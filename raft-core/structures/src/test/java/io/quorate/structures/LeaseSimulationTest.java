@@ -10,6 +10,7 @@ import io.quorate.structures.state.LockName;
 import io.quorate.structures.state.Result;
 import io.quorate.structures.state.StructuresMachine;
 import io.quorate.testing.simulation.PlanRunner;
+import io.quorate.testing.simulation.plan.Action;
 import io.quorate.testing.simulation.plan.Plan;
 import io.quorate.testing.simulation.plan.PlanGenerator;
 import io.quorate.testing.simulation.plan.Settings;
@@ -17,6 +18,7 @@ import io.quorate.testing.simulation.run.Tally;
 import io.quorate.testing.simulation.run.Trace;
 import java.util.List;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
@@ -38,6 +40,7 @@ class LeaseSimulationTest {
   private static final long MIN_CHAOS_MILLIS = 8000;
 
   private final Tally tally = new Tally();
+  private LeaseWorkload.Scope scope = LeaseWorkload.Scope.EVERYTHING;
 
   @Test
   void allOraclesHold() {
@@ -61,13 +64,30 @@ class LeaseSimulationTest {
               "task refused");
     }
     if (tally.runs() >= 20) {
-      assertThat(tally.outcomes())
-          .containsKeys(
-              "entry of a dead process gone",
-              "handle revoked",
-              "outage outlasted",
-              "an outage ends no registration");
+      assertThat(tally.outcomes()).containsKeys("entry of a dead process gone", "handle revoked");
     }
+  }
+
+  @Test
+  @Tag("thorough")
+  void registrationsOutlastOutages() {
+    scope = LeaseWorkload.Scope.REGISTRATIONS;
+    assertThat(plans(FIRST, Long.getLong("leases.last", 40))
+            .map(LeaseSimulationTest::withFewRequests)
+            .flatMap(plan -> play(plan, Formats.COMMANDS, new Trace()).stream()))
+        .isEmpty();
+    if (tally.runs() >= 20) {
+      assertThat(tally.outcomes())
+          .containsKeys("outage outlasted", "an outage ends no registration");
+    }
+  }
+
+  /** Keeps all faults of a plan, and about one in twenty of its requests. */
+  static Plan withFewRequests(Plan plan) {
+    SplittableRandom random = new SplittableRandom(plan.settings().seed());
+    return plan.with(plan.events().stream()
+        .filter(event -> event.action() instanceof Action.Fault || random.nextInt(20) == 0)
+        .toList());
   }
 
   @Test
@@ -147,6 +167,7 @@ class LeaseSimulationTest {
   @Test
   @Tag("thorough")
   void registrationsThatAnOutageEndsAreFound() {
+    scope = LeaseWorkload.Scope.REGISTRATIONS;
     UnaryOperator<Command> asProcess =
         command -> command instanceof Command.Acquire claim && claim.lock().isOfRegistration()
             ? new Command.Acquire(
@@ -177,7 +198,8 @@ class LeaseSimulationTest {
   }
 
   private Optional<String> play(Plan plan, Codec<Command> codec, Trace trace) {
-    return new PlanRunner<Command, Result, StructuresMachine>(settings -> new LeaseWorkload(codec))
+    return new PlanRunner<Command, Result, StructuresMachine>(
+            settings -> new LeaseWorkload(codec, scope))
         .play(plan, tally, trace)
         .map(failure ->
             "seed " + plan.settings().seed() + " at " + failure.virtualNanos() / 1_000_000

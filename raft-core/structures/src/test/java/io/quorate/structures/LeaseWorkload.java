@@ -29,6 +29,13 @@ import java.util.stream.Stream;
 final class LeaseWorkload implements Resident<Command, Result, StructuresMachine> {
   private static final int REMOTE_PROCESSES = 2;
 
+  /** What the applications use. Registrations alone make a run much cheaper. */
+  enum Scope {
+    EVERYTHING,
+    REGISTRATIONS
+  }
+
+  private final Scope scope;
   private final Codec<Command> codec;
   private final List<SimulatedApplication> embedded = new ArrayList<>();
   private final List<SimulatedApplication> remote = new ArrayList<>();
@@ -38,7 +45,8 @@ final class LeaseWorkload implements Resident<Command, Result, StructuresMachine
   private LeaseOracle oracle;
   private SplittableRandom random;
 
-  LeaseWorkload(Codec<Command> codec) {
+  LeaseWorkload(Codec<Command> codec, Scope scope) {
+    this.scope = scope;
     this.codec = codec;
   }
 
@@ -110,7 +118,7 @@ final class LeaseWorkload implements Resident<Command, Result, StructuresMachine
         .filter(each -> !each.home.process.isAlive() || each.home.session.isClosing())
         .flatMap(each -> each.registered.stream())
         .toList();
-    new LeaseDrills(host, oracle, members, remote, orphans, this::startRemote).run(random);
+    new LeaseDrills(host, oracle, members, remote, orphans, this::startRemote).run(scope, random);
   }
 
   private SimulatedApplication startRemote() {
@@ -126,7 +134,10 @@ final class LeaseWorkload implements Resident<Command, Result, StructuresMachine
         random.split(),
         this::isChaos,
         () -> remote.get(random.nextInt(remote.size())).home.structures);
-    application.start();
+    if (scope == Scope.EVERYTHING) {
+      application.start();
+    }
+    application.startRegistrations();
     return application;
   }
 

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Checks that the servers end a registration only if its process has had its chance: since its last
- * confirmed renewal, the group must have committed for half a lease without a break.
+ * Checks that the servers end a registration only if its process has had its chance: at some time
+ * when its lease was over, the group must have been committing for half a lease without a break.
  */
 final class OutageOracle {
   private final ResidentHost<?, ?, ?> host;
@@ -53,19 +53,20 @@ final class OutageOracle {
   }
 
   void onEnded(ClaimId id) {
+    // The simulated gate is always open, so a claim can be older than the rules that it needs.
     Long since = renewedAt.remove(id);
-    if (!ended.add(id) || since == null || oracle.isReleased(id)) {
+    if (!ended.add(id) || since == null || oracle.isReleased(id) || !oracle.hadVersion2At(since)) {
       return;
     }
     long lease = oracle.lease.toNanos();
     long begin = since;
     long last = since;
-    long longest = 0;
+    boolean hadChance = false;
     for (long time : commits.tailSet(since)) {
       begin = time - last > 2 * lease / 5 ? time : begin;
       last = time;
-      longest = Math.max(longest, time - begin);
+      hadChance |= time - begin >= lease / 2 && time - since >= (1 - LeaseOracle.DRIFT) * lease;
     }
-    oracle.require(longest >= lease / 2, "an outage ends no registration");
+    oracle.require(hadChance, "an outage ends no registration");
   }
 }

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.structures.session.Session;
 import io.quorate.structures.state.Command;
+import io.quorate.structures.state.LockName;
 import java.time.Duration;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +36,77 @@ class RegistrationTest {
       pass(0.05 + phase / 100.0);
       assertThat(map.getVersioned("k")).isEqualTo(entry);
     }
+  }
+
+  /**
+   * Unlike the simulation, this test knows exactly when the group can commit. A step is 5 % of a
+   * lease.
+   */
+  @Test
+  void randomOutagesAndCutsRemoveAnEntryNeitherEarlyNorLate() {
+    for (long seed = Long.getLong("leases.first", 1);
+        seed <= Long.getLong("leases.last", 30);
+        seed++) {
+      new RegistrationTest().play(seed);
+    }
+  }
+
+  private void play(long seed) {
+    SplittableRandom random = new SplittableRandom(seed);
+    register("up");
+    int sinceOutage = 0;
+    long resumedAt = 0;
+    int silent = 0;
+    for (int step = 0; step < 500; step++) {
+      if (random.nextInt(15) == 0) {
+        boolean isCut = random.nextBoolean();
+        process.isDelayed = command -> isCut;
+      }
+      boolean wasPresent = map.containsKey("k");
+      process.log.clear();
+      if (random.nextInt(20) == 0) {
+        long millis = random.nextLong(LEASE.toMillis() * (random.nextBoolean() ? 1 : 8) / 4);
+        process.outage(Duration.ofMillis(millis));
+        sinceOutage = 0;
+        resumedAt = millis > 0.4 * LEASE.toMillis() ? process.nanos() : resumedAt;
+      }
+      pass(0.05);
+      sinceOutage++;
+      silent = process.log.stream().allMatch(Command.Expire.class::isInstance) ? silent + 1 : 0;
+      if (map.containsKey("k")) {
+        assertThat(Math.min(silent, sinceOutage))
+            .as("late with seed %d", seed)
+            .isLessThanOrEqualTo(22);
+      }
+      boolean wasRemoved =
+          !map.containsKey("k") || process.log.stream().anyMatch(Command.Owned.class::isInstance);
+      if (wasPresent && wasRemoved) {
+        assertThat(process.nanos() - resumedAt)
+            .as("early with seed %d", seed)
+            .isGreaterThan(LEASE.toNanos() * 11 / 20);
+      }
+    }
+  }
+
+  @Test
+  void aShortLeaseOfAnotherProcessCausesNoFurtherProbes() {
+    process.structures.map("m").register("short", "up");
+    register("up");
+    process.isDelayed = command ->
+        command instanceof Command.Renew renew && renew.leaseMillis() == LEASE.toMillis();
+    pass(1.1);
+    assertThat(map.keys("", 10)).containsExactly("short");
+    assertThat(process.log).filteredOn(Command.Expire.class::isInstance).hasSizeLessThan(10);
+  }
+
+  @Test
+  void anElectionWithTheNameOfARegistrationStillLosesItsLeader() {
+    Candidate candidate =
+        structures.election(LockName.ofRegistration(1, 1).name()).campaign("ann");
+    assertThat(candidate.isLeader()).isTrue();
+    process.isDelayed = command -> true;
+    pass(0.9);
+    assertThat(candidate.isLeader()).isFalse();
   }
 
   @Test

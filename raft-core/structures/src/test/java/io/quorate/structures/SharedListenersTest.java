@@ -64,7 +64,7 @@ class SharedListenersTest {
     }
     process.advance(SECOND);
     assertThat(requestsFor("other")).isZero();
-    assertThat(requestsFor("s100/host")).isOne();
+    assertThat(requestsFor("s10/host")).isOne();
     List.of("t", "u").forEach(this::listen);
     process.advance(SECOND);
     assertThat(requestsFor("other")).isOne();

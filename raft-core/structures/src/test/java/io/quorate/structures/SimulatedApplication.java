@@ -82,8 +82,11 @@ final class SimulatedApplication {
     later(2, this::writeWithTtl);
     later(0.5, this::register);
     later(0.5, this::transact);
-    later(0.5, this::announce);
     later(0.5, () -> List.of("device0", "device1").forEach(this::keepHandle));
+  }
+
+  void startRegistrations() {
+    later(0.5, this::announce);
   }
 
   /** Follows a prefix with one listener after another, which join and leave the shared feeds. */

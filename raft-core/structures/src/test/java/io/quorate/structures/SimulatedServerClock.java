@@ -46,6 +46,7 @@ final class SimulatedServerClock implements Ticker {
 
       @Override
       public void onRegistrationRenewed(ClaimId id, long stamp, long millis) {
+        oracle.get().onVersion2();
         expirer.onRegistrationRenewed(id, stamp, millis);
       }
 

@@ -53,6 +53,11 @@ public final class Lease {
   /** Local time at which the request was sent that has turned the claim into a handle. */
   long detachedAt;
 
+  /**
+   * Whether the lease counts as held until the servers have ended it, because it excludes nobody.
+   */
+  boolean isOfRegistration;
+
   /** Why a held lease was lost, or null. */
   @Nullable
   String loss;

@@ -113,7 +113,7 @@ public final class LeaseExpirer implements LeaseObserver {
   @Override
   public synchronized void onRegistrationRenewed(ClaimId id, long stamp, long millis) {
     onEnded(id);
-    registrations.onRenewed(id, stamp, MILLISECONDS.toNanos(millis));
+    registrations.onRenewed(id, stamp, stretched(millis));
   }
 
   @Override
@@ -232,7 +232,11 @@ public final class LeaseExpirer implements LeaseObserver {
   }
 
   private long after(long millis) {
-    return now() + (long) Math.ceil(stretch * MILLISECONDS.toNanos(millis));
+    return now() + stretched(millis);
+  }
+
+  private long stretched(long millis) {
+    return (long) Math.ceil(stretch * MILLISECONDS.toNanos(millis));
   }
 
   private long now() {

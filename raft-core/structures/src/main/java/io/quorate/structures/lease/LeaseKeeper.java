@@ -114,6 +114,12 @@ public final class LeaseKeeper {
     lease.detachedAt = sentAt;
   }
 
+  /** Renews a lease that excludes nobody until the servers end it, and returns that end. */
+  synchronized CompletableFuture<Void> keepAsRegistration(Lease lease) {
+    lease.isOfRegistration = true;
+    return whenLost(lease);
+  }
+
   /** Leaves a claim to its handle. Returns false if the claim has ended or was withdrawn. */
   boolean handOver(Lease lease) {
     return end(lease);
@@ -122,8 +128,7 @@ public final class LeaseKeeper {
   /** Reads the clock itself, because a process that was paused can run before its timer does. */
   public boolean isHeld(Lease lease) {
     synchronized (this) {
-      // A registration excludes nobody, so it is renewed until the servers have ended it.
-      if (lease.phase != Phase.HELD || ageOf(lease) < trustNanos || lease.lock.isOfRegistration()) {
+      if (lease.phase != Phase.HELD || ageOf(lease) < trustNanos || lease.isOfRegistration) {
         return lease.phase == Phase.HELD;
       }
     }

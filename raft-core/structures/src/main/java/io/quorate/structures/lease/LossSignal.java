@@ -11,7 +11,6 @@ import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -118,14 +117,19 @@ final class LossSignal {
    * threads.
    */
   private static final class Relay implements Runnable {
+    private static final int MAX_TASKS = 256;
+
     private final Executor tasks;
     private final CompletableFuture<Void> told;
-    private final AtomicInteger running = new AtomicInteger(1);
 
-    // Only the newest task writes these.
+    // Set before the second task starts.
     private List<LossFuture> open = List.of();
     private int inUse;
+
+    // Guarded by this.
     private int next;
+    private int running = 1;
+    private boolean isStarting;
 
     Relay(Executor tasks, CompletableFuture<Void> told) {
       this.tasks = tasks;
@@ -149,16 +153,24 @@ final class LossSignal {
 
     @Override
     public void run() {
-      int own = next++;
+      int own;
+      synchronized (this) {
+        own = next++;
+        isStarting = false;
+      }
       startNext();
       complete(own, own + 1);
     }
 
     private void startNext() {
-      if (next < inUse) {
-        running.incrementAndGet();
-        tasks.execute(this);
+      synchronized (this) {
+        if (isStarting || next == inUse || running == MAX_TASKS) {
+          return;
+        }
+        isStarting = true;
+        running++;
       }
+      tasks.execute(this);
     }
 
     private void complete(int from, int until) {
@@ -171,8 +183,14 @@ final class LossSignal {
           RequestFuture.awaitMemory();
         }
       }
-      if (running.decrementAndGet() == 0) {
+      boolean isLast;
+      synchronized (this) {
+        isLast = --running == 0 && next == inUse;
+      }
+      if (isLast) {
         told.complete(null);
+      } else {
+        startNext();
       }
     }
   }

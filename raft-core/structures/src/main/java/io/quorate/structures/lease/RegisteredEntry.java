@@ -173,7 +173,7 @@ public final class RegisteredEntry implements Session.Activity {
               /* version= */ 3));
       CompletableFuture<?> unused = claim
           .result
-          .thenCompose(granted -> session.keeper().whenLost(granted.orElseThrow()))
+          .thenCompose(granted -> session.keeper().keepAsRegistration(granted.orElseThrow()))
           .thenRun(() -> session.scheduler().runSurely(round));
     }
     return claim.result.thenApply(Optional::orElseThrow);

@@ -45,12 +45,19 @@ final class RegistrationTimers {
     /** The time of the last renewal, plus all time that has not counted. */
     long since;
 
+    long probedAt;
     boolean isOver;
 
     Timer(long stamp, long leaseNanos, long since) {
       this.stamp = stamp;
       this.leaseNanos = leaseNanos;
       this.since = since;
+      this.probedAt = since;
+    }
+
+    /** The looks follow the shortest lease, but a long one needs no more probes for that. */
+    boolean needsProbe(long now) {
+      return now - since > leaseNanos / 3 && now - probedAt >= leaseNanos / LOOKS;
     }
   }
 
@@ -144,7 +151,7 @@ final class RegistrationTimers {
           return false;
         }
         long now = ticker.nanos();
-        if (timers.values().stream().anyMatch(timer -> now - timer.since > timer.leaseNanos / 3)) {
+        if (timers.values().stream().anyMatch(timer -> timer.needsProbe(now))) {
           return true;
         }
         planNextLook();
@@ -158,6 +165,7 @@ final class RegistrationTimers {
         timers.forEach((id, timer) -> {
           long delay = Math.min(now - plannedAt, now - timer.since);
           boolean wasOutage = delay > Math.max(timer.leaseNanos / 4, MIN_OUTAGE_NANOS);
+          timer.probedAt = now;
           timer.since = wasOutage ? now : timer.since + delay;
           if (!timer.isOver && now - timer.since >= timer.leaseNanos) {
             onOver.accept(id, timer.stamp);

@@ -14,10 +14,11 @@ import java.util.Map;
  */
 public final class MapFeeds {
   /**
-   * A feed of a prefix fetches only its own values, but takes one of the watches that waiters and
-   * the user need too. So further prefixes share one feed of their whole map.
+   * A feed of a prefix fetches only its own values, but a remote watch costs a read every two
+   * seconds, and a server of preview 5 ends it at each write of the map. So further prefixes share
+   * one feed of their whole map.
    */
-  public static final int MAX_NARROW_FEEDS = 128;
+  public static final int MAX_NARROW_FEEDS = 16;
 
   /** Each map may have so many narrow feeds, whatever the other maps have. */
   private static final int MIN_NARROW_FEEDS = 4;

@@ -62,7 +62,8 @@ public final class Failures {
 
   static UnsupportedOperationException oldVersion(int needed) {
     return new UnsupportedOperationException(
-        (needed == 2 ? "a LeasedLock" : "a transaction or a ProcessLease") + " needs version "
+        (needed == 2 ? "a LeasedLock" : "a registration, a transaction or a ProcessLease")
+            + " needs version "
             + needed
             + " of the group of the structures: upgrade all servers, and then raise the version (docs/compatibility.md)");
   }
