@@ -349,7 +349,7 @@ public final class Session {
     long now = scheduler.nanos();
     long next = nextWarningAt.get();
     if (now - next >= 0 && nextWarningAt.compareAndSet(next, now + WARNING_NANOS)) {
-      LOG.warn("{}: {}", what, Failures.unwrap(failure).toString());
+      LOG.warn("{}: {}", what, Failures.unwrap(failure).toString().replace("\n", "; "));
     }
   }
 
