@@ -56,10 +56,6 @@ final class LeaseOracle {
     version2At = Math.min(version2At, host.now());
   }
 
-  boolean hadVersion2At(long time) {
-    return time > version2At;
-  }
-
   void sent(Command command) {
     if (command instanceof Command.Release release) {
       releasedAt.putIfAbsent(release.id(), host.now());

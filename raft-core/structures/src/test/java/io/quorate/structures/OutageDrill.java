@@ -42,6 +42,9 @@ record OutageDrill(
   }
 
   void run(SplittableRandom random) {
+    running.stream()
+        .filter(each -> each.announced.isEmpty())
+        .forEach(SimulatedApplication::announce);
     Map<String, String> wanted = new TreeMap<>();
     running.forEach(each -> wanted.putAll(each.announced));
     host.runUntil(() -> valuesOf(wanted.keySet()).equals(wanted), 3 * lease());

@@ -53,9 +53,8 @@ final class OutageOracle {
   }
 
   void onEnded(ClaimId id) {
-    // The simulated gate is always open, so a claim can be older than the rules that it needs.
     Long since = renewedAt.remove(id);
-    if (!ended.add(id) || since == null || oracle.isReleased(id) || !oracle.hadVersion2At(since)) {
+    if (!ended.add(id) || since == null || oracle.isReleased(id)) {
       return;
     }
     long lease = oracle.lease.toNanos();

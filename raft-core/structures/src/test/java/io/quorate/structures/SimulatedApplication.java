@@ -85,8 +85,20 @@ final class SimulatedApplication {
     later(0.5, () -> List.of("device0", "device1").forEach(this::keepHandle));
   }
 
+  /**
+   * Waits for version 3 as the real gate does. The simulated one is always open, and would let a
+   * registration get a claim of version 1, which ends by the wall clocks.
+   */
   void startRegistrations() {
-    later(0.5, this::announce);
+    later(
+        0.3,
+        () -> home.structures
+            .map(SERVICES)
+            .transaction()
+            .remove("none")
+            .commitAsync()
+            .whenComplete((any, failure) ->
+                later(0.1, failure == null ? this::announce : this::startRegistrations)));
   }
 
   /** Follows a prefix with one listener after another, which join and leave the shared feeds. */
@@ -240,7 +252,7 @@ final class SimulatedApplication {
     });
   }
 
-  private void announce() {
+  void announce() {
     String key = "announced" + random.nextLong();
     registered.add(key);
     announced.put(key, "first");
