@@ -4,6 +4,10 @@ package io.quorate.structures;
 import static io.quorate.structures.SimulatedApplication.ELECTION;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.structures.lease.Lease;
+import io.quorate.structures.lease.LeaseExpirer;
+import io.quorate.structures.lease.LeaseKeeper;
+import io.quorate.structures.request.Failures;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.MapKey;
 import io.quorate.structures.state.Question;
@@ -16,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -34,12 +39,23 @@ record LeaseDrills(
   /** More writes than the window of a simulated session, or than the small budget of a server. */
   private static final int BURST = 40;
 
-  void run() {
+  void run(LeaseWorkload.Scope scope, SplittableRandom random) {
     Settings settings = host.settings();
     // Without these, a removed server may depose each leader, or nobody may replace one.
     if (!settings.preVote() || !settings.timers()) {
       return;
     }
+    if (scope == LeaseWorkload.Scope.EVERYTHING) {
+      drillLocksAndListeners(settings);
+    } else {
+      theEntriesOfEndedProcessesAreGone();
+    }
+    if (hasRoomForSessions(settings) && !host.hasUndoneCommands()) {
+      new OutageDrill(host, oracle, running()).run(random);
+    }
+  }
+
+  private void drillLocksAndListeners(Settings settings) {
     listenersEndAtTheNewestState();
     if (hasRoomForSessions(settings)) {
       theLockOfADeadHolderBecomesFree();
@@ -71,10 +87,14 @@ record LeaseDrills(
     return settings.clientSessions() > 10;
   }
 
-  private void listenersEndAtTheNewestState() {
-    List<SimulatedApplication> running = Stream.concat(members.stream(), remote.stream())
+  private List<SimulatedApplication> running() {
+    return Stream.concat(members.stream(), remote.stream())
         .filter(each -> each.home.process.isAlive() && !each.home.session.isClosing())
         .toList();
+  }
+
+  private void listenersEndAtTheNewestState() {
+    List<SimulatedApplication> running = running();
     host.runUntil(
         () -> running.stream()
             .allMatch(each -> each.ready.values().stream().allMatch(CompletableFuture::isDone)
@@ -190,7 +210,7 @@ record LeaseDrills(
   private void aHolderOutlastsItsOwnLoad(SimulatedApplication holder, String place) {
     Lease lease = take(holder, "loaded");
     LeaseKeeper keeper = holder.home.session.keeper();
-    AtomicCounter counter = holder.home.structures.counter("load").withFence(lease.fence);
+    AtomicCounter counter = holder.home.structures.counter("load").withFence(lease.fence());
     List<CompletableFuture<Long>> writes = new ArrayList<>();
     holder.home.renewalsWithoutResult = 0;
     holder.home.beforeRenewal = () -> holder.burst(place.equals("remote") ? 4 * BURST : BURST);

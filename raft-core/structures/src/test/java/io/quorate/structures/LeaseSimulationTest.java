@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.Codec;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.Formats;
+import io.quorate.structures.state.LockName;
 import io.quorate.structures.state.Result;
 import io.quorate.structures.state.StructuresMachine;
 import io.quorate.testing.simulation.PlanRunner;
+import io.quorate.testing.simulation.plan.Action;
 import io.quorate.testing.simulation.plan.Plan;
 import io.quorate.testing.simulation.plan.PlanGenerator;
 import io.quorate.testing.simulation.plan.Settings;
@@ -16,6 +18,7 @@ import io.quorate.testing.simulation.run.Tally;
 import io.quorate.testing.simulation.run.Trace;
 import java.util.List;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
@@ -37,6 +40,7 @@ class LeaseSimulationTest {
   private static final long MIN_CHAOS_MILLIS = 8000;
 
   private final Tally tally = new Tally();
+  private LeaseWorkload.Scope scope = LeaseWorkload.Scope.EVERYTHING;
 
   @Test
   void allOraclesHold() {
@@ -62,6 +66,28 @@ class LeaseSimulationTest {
     if (tally.runs() >= 20) {
       assertThat(tally.outcomes()).containsKeys("entry of a dead process gone", "handle revoked");
     }
+  }
+
+  @Test
+  @Tag("thorough")
+  void registrationsOutlastOutages() {
+    scope = LeaseWorkload.Scope.REGISTRATIONS;
+    assertThat(plans(FIRST, Long.getLong("leases.last", 40))
+            .map(LeaseSimulationTest::withFewRequests)
+            .flatMap(plan -> play(plan, Formats.COMMANDS, new Trace()).stream()))
+        .isEmpty();
+    if (tally.runs() >= 20) {
+      assertThat(tally.outcomes())
+          .containsKeys("outage outlasted", "an outage ends no registration");
+    }
+  }
+
+  /** Keeps all faults of a plan, and about one in twenty of its requests. */
+  static Plan withFewRequests(Plan plan) {
+    SplittableRandom random = new SplittableRandom(plan.settings().seed());
+    return plan.with(plan.events().stream()
+        .filter(event -> event.action() instanceof Action.Fault || random.nextInt(20) == 0)
+        .toList());
   }
 
   @Test
@@ -138,6 +164,22 @@ class LeaseSimulationTest {
     requireFound(settings -> true, expire, "a live entry exists");
   }
 
+  @Test
+  @Tag("thorough")
+  void registrationsThatAnOutageEndsAreFound() {
+    scope = LeaseWorkload.Scope.REGISTRATIONS;
+    UnaryOperator<Command> asProcess =
+        command -> command instanceof Command.Acquire claim && claim.lock().isOfRegistration()
+            ? new Command.Acquire(
+                claim.id(),
+                LockName.ofProcess(claim.id().owner(), -claim.id().number()),
+                claim.leaseMillis(),
+                claim.waits(),
+                claim.label())
+            : command;
+    requireFound(settings -> true, asProcess, "an outage ends no registration");
+  }
+
   /** Runs with a codec that knows no urgent commands, and that may change what it reads. */
   private void requireFound(
       Predicate<Settings> runs, UnaryOperator<Command> fault, String failure) {
@@ -156,7 +198,8 @@ class LeaseSimulationTest {
   }
 
   private Optional<String> play(Plan plan, Codec<Command> codec, Trace trace) {
-    return new PlanRunner<Command, Result, StructuresMachine>(settings -> new LeaseWorkload(codec))
+    return new PlanRunner<Command, Result, StructuresMachine>(
+            settings -> new LeaseWorkload(codec, scope))
         .play(plan, tally, trace)
         .map(failure ->
             "seed " + plan.settings().seed() + " at " + failure.virtualNanos() / 1_000_000

@@ -29,6 +29,13 @@ import java.util.stream.Stream;
 final class LeaseWorkload implements Resident<Command, Result, StructuresMachine> {
   private static final int REMOTE_PROCESSES = 2;
 
+  /** What the applications use. Registrations alone make a run much cheaper. */
+  enum Scope {
+    EVERYTHING,
+    REGISTRATIONS
+  }
+
+  private final Scope scope;
   private final Codec<Command> codec;
   private final List<SimulatedApplication> embedded = new ArrayList<>();
   private final List<SimulatedApplication> remote = new ArrayList<>();
@@ -38,7 +45,8 @@ final class LeaseWorkload implements Resident<Command, Result, StructuresMachine
   private LeaseOracle oracle;
   private SplittableRandom random;
 
-  LeaseWorkload(Codec<Command> codec) {
+  LeaseWorkload(Codec<Command> codec, Scope scope) {
+    this.scope = scope;
     this.codec = codec;
   }
 
@@ -46,8 +54,7 @@ final class LeaseWorkload implements Resident<Command, Result, StructuresMachine
   public StructuresMachine stateMachine() {
     SimulatedServerClock clock =
         new SimulatedServerClock(1 + LeaseOracle.DRIFT * rates.nextDouble(), () -> host);
-    StructuresMachine machine =
-        new StructuresMachine(null, clock.observer(() -> oracle.onVersion2()), () -> 3);
+    StructuresMachine machine = new StructuresMachine(null, clock.observer(() -> oracle), () -> 3);
     clocks.put(machine, clock);
     return machine;
   }
@@ -90,11 +97,16 @@ final class LeaseWorkload implements Resident<Command, Result, StructuresMachine
     for (int i = 0; i < REMOTE_PROCESSES; i++) {
       disturbLater(startRemote());
     }
+    long outage = OutageDrill.drawNanos(random, oracle);
+    long room = host.settings().chaosNanos() - outage;
+    if (room > 0 && random.nextInt(3) == 0) {
+      host.after(random.nextLong(room), () -> OutageDrill.beginOutage(host, random, outage));
+    }
   }
 
   @Override
   public void onServerStarted(ResidentProcess<Command, Result> process, StructuresMachine machine) {
-    clocks.get(machine).start(process);
+    clocks.get(machine).start(process, oracle);
     embedded.add(start(process));
   }
 
@@ -106,7 +118,7 @@ final class LeaseWorkload implements Resident<Command, Result, StructuresMachine
         .filter(each -> !each.home.process.isAlive() || each.home.session.isClosing())
         .flatMap(each -> each.registered.stream())
         .toList();
-    new LeaseDrills(host, oracle, members, remote, orphans, this::startRemote).run();
+    new LeaseDrills(host, oracle, members, remote, orphans, this::startRemote).run(scope, random);
   }
 
   private SimulatedApplication startRemote() {
@@ -122,7 +134,10 @@ final class LeaseWorkload implements Resident<Command, Result, StructuresMachine
         random.split(),
         this::isChaos,
         () -> remote.get(random.nextInt(remote.size())).home.structures);
-    application.start();
+    if (scope == Scope.EVERYTHING) {
+      application.start();
+    }
+    application.startRegistrations();
     return application;
   }
 
