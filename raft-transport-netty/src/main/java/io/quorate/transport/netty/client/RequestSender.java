@@ -24,6 +24,7 @@ import io.quorate.transport.netty.link.RequestFailedException;
 import io.quorate.transport.netty.link.RequestFailedException.Delivery;
 import io.quorate.transport.netty.route.ClientServers;
 import io.quorate.transport.netty.route.IdentityGuard;
+import io.quorate.transport.netty.route.MemberTracker;
 import io.quorate.transport.netty.route.Prober;
 import io.quorate.transport.netty.route.RouteFinder;
 import io.quorate.wire.Fields;
@@ -47,6 +48,9 @@ final class RequestSender {
   /** The same pause while the group has no identity, so that calls stay with the given servers. */
   private static final long FORMING_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
+  /** Time for which a connection that was opened in advance stays without a request. */
+  private static final long STANDBY_NANOS = TimeUnit.MINUTES.toNanos(1);
+
   /** Receives the end of a request, on the event loop: a response, or why there is none. */
   interface Handler {
     void onAnswer(@Nullable ClientResponse response, @Nullable Throwable failure);
@@ -61,7 +65,13 @@ final class RequestSender {
     /** The request fails early if {@link ServerMonitor} gives up its server. */
     MOVABLE,
     /** The request is fixed, and its end does not change which server the client prefers. */
-    PROBE
+    PROBE,
+
+    /**
+     * A probe that no call has caused. It never leads to another identity, because the client's own
+     * cluster may be back before the next call.
+     */
+    IDLE_PROBE
   }
 
   /**
@@ -101,6 +111,11 @@ final class RequestSender {
   RequestSender withOwnLinks() {
     return new RequestSender(
         loop, group, servers.withOwnLinks(), guard, Duration.ofNanos(attemptNanos));
+  }
+
+  MemberTracker newMemberTracker() {
+    Prober idle = (link, receiver) -> askStatus(link, Kind.IDLE_PROBE, System.nanoTime(), receiver);
+    return new MemberTracker(servers, routeFinder, idle);
   }
 
   ClientServers servers() {
@@ -217,6 +232,7 @@ final class RequestSender {
   /** Connects to a server before a request needs it, and notes if that fails. */
   void connect(NodeAddress server, long now) {
     ClientLink link = servers.link(server);
+    link.keepUntil(now + STANDBY_NANOS);
     if (!link.isConnected() && link.isIdle()) {
       askStatus(link, Kind.FIXED, now, status -> {});
     }
@@ -249,6 +265,7 @@ final class RequestSender {
   }
 
   private void onStatus(ClientLink link, Kind kind, @Nullable RaftStatus status) {
+    link.onStatus();
     if (status != null) {
       servers.onIdentified(link.address(), status.self());
     }
@@ -355,7 +372,9 @@ final class RequestSender {
           new RequestFailedException(delivery, guard.describe(server, response));
       if (origin == Origin.STRANGER) {
         routeFinder.onStranger(server);
-        guard.surveyIfDue(servers, prober, now);
+        if (kind != Kind.IDLE_PROBE) {
+          guard.surveyIfDue(servers, prober, now);
+        }
       }
       end(null, failure);
       if (origin != Origin.OWN) {
@@ -373,7 +392,7 @@ final class RequestSender {
         if (response == null && servers.isInUse(link)) {
           routeFinder.onDown(server);
         }
-        if (kind != Kind.PROBE) {
+        if (kind != Kind.PROBE && kind != Kind.IDLE_PROBE) {
           noteAnswer(response, System.nanoTime());
         }
         handler.onAnswer(response, failure);

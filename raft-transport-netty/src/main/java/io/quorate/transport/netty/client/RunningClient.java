@@ -57,9 +57,10 @@ public final class RunningClient {
   /** Number of bytes of open calls from which they count as a backlog. */
   private static final long BACKLOG_BYTES = 64 << 10;
 
-  /**
-   * Age from which a request shows a backlog of any cause, such as large answers on a slow line.
-   */
+  /** The same beside a late request, as on a slow line. Arriving answers count too. */
+  private static final long SLOW_BACKLOG_BYTES = 8 << 10;
+
+  /** Age from which a request is late. */
   private static final long BACKLOG_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
   /** Longest time for which an urgent command waits for the second lane's connection. */
@@ -91,6 +92,7 @@ public final class RunningClient {
   private final CallDispatcher dispatcher;
   private final RequestSender urgentSender;
   private final CallDispatcher urgentDispatcher;
+  private final ConnectionKeeper keeper;
   private final EventLoopQueue<ClientCall<?>> started;
 
   /**
@@ -130,6 +132,7 @@ public final class RunningClient {
     dispatcher = new CallDispatcher(sender, timer, retries, hedgeAfter);
     urgentSender = sender.withOwnLinks();
     urgentDispatcher = new CallDispatcher(urgentSender, timer, retries, null);
+    keeper = new ConnectionKeeper(sender, urgentSender, this::hasBacklog, timer);
     started = new EventLoopQueue<>(
         network.loop(), this::begin, sender::flush, CallDispatcher::refuseClosed);
   }
@@ -150,6 +153,7 @@ public final class RunningClient {
     dispatcher = new CallDispatcher(sender, timer, true, null);
     urgentSender = sender;
     urgentDispatcher = dispatcher;
+    keeper = owner.keeper;
     started = new EventLoopQueue<>(
         network.loop(), dispatcher::begin, sender::flush, CallDispatcher::refuseClosed);
   }
@@ -217,6 +221,7 @@ public final class RunningClient {
   }
 
   private void begin(ClientCall<?> call) {
+    keeper.start();
     if (!call.isUrgent) {
       dispatcher.begin(call);
       return;
@@ -247,10 +252,18 @@ public final class RunningClient {
         (response, failure) -> beginOnce(call, response == null ? dispatcher : urgentDispatcher));
   }
 
+  /**
+   * A late request alone is no backlog. During an outage, each client of a fleet would otherwise
+   * take twice the connections and sessions, although no lane could help.
+   */
   private boolean hasBacklog(long now) {
-    return bytes.get() - watchBytes.get() >= BACKLOG_BYTES
+    ClientServers servers = sender.servers();
+    long open = bytes.get() - watchBytes.get();
+    return open >= BACKLOG_BYTES
         || dispatcher.isBacklogged()
-        || !sender.servers().lateServers(now - BACKLOG_NANOS).isEmpty();
+        || servers.lateServers(now - BACKLOG_NANOS).stream()
+            .anyMatch(
+                late -> open + servers.link(late).bytesReadSinceStatus() >= SLOW_BACKLOG_BYTES);
   }
 
   private static void beginOnce(ClientCall<?> call, CallDispatcher lane) {
@@ -323,6 +336,7 @@ public final class RunningClient {
 
   /** Returns a source of repeated overviews. Each of its requests gets one attempt. */
   public LiveOverview liveOverview(@Nullable GroupId only) {
+    keeper.stop();
     OverviewServers servers = overviewServers(ClientCall.deadlineAfter(ATTEMPT));
     return new LiveOverview(
         (server, group, action, handler) ->

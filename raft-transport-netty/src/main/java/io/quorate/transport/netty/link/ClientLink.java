@@ -81,6 +81,13 @@ public final class ClientLink {
   private boolean isLeaving;
 
   private int hangUps;
+  private long askedAt = answeredAt;
+  private long keptUntil = answeredAt;
+
+  /** The last connection has ended because nobody used it, so the next one is no news. */
+  private boolean wasUnused;
+
+  private long bytesAtStatus;
 
   public ClientLink(NodeAddress address, String clusterId, Dialer dialer) {
     this(address, clusterId, dialer, false);
@@ -105,6 +112,7 @@ public final class ClientLink {
       request.fail("the client is closed");
       return;
     }
+    askedAt = request.madeAt;
     requests.add(request);
     connect();
   }
@@ -160,6 +168,25 @@ public final class ClientLink {
       hostListener = listener;
       open.write(FrameType.HOSTS, Batch.HEADER, new BytesPayload(MemberHosts.request(remote)));
       open.flush();
+    }
+  }
+
+  /** Returns whether no request has been made, open or answered within this time. */
+  public boolean isUnusedFor(long nanos, long now) {
+    return isIdle() && now - askedAt >= nanos && now - answeredAt >= nanos;
+  }
+
+  /** Protects the connection from {@link #disconnectIfUnused} up to and including this time. */
+  public void keepUntil(long time) {
+    keptUntil = time - keptUntil > 0 ? time : keptUntil;
+  }
+
+  /** Ends an unused connection until the next request. An operator might not get it back. */
+  public void disconnectIfUnused(long nanos, long now) {
+    if (connection != null && !isOperator && now - keptUntil > 0 && isUnusedFor(nanos, now)) {
+      wasUnused = true;
+      isLeaving = true;
+      connection.close("it is not used");
     }
   }
 
@@ -250,6 +277,15 @@ public final class ClientLink {
     return connection == null ? 0 : connection.bytesRead();
   }
 
+  /** Notes the answer to a request for the status, which has waited behind all earlier answers. */
+  public void onStatus() {
+    bytesAtStatus = bytesRead();
+  }
+
+  public long bytesReadSinceStatus() {
+    return Math.max(0, bytesRead() - bytesAtStatus);
+  }
+
   /** Returns whether the socket has taken further bytes of a backlog since the last call. */
   public boolean isUploading() {
     return connection != null && connection.hasSentBacklog();
@@ -302,13 +338,15 @@ public final class ClientLink {
       connectedAt = System.nanoTime();
       hostListener = null;
       hangUps = 0;
-      if (!isOperator) {
+      bytesAtStatus = 0;
+      if (!isOperator && !wasUnused) {
         LOG.info(
             "a client of {} is connected to {}{}",
             caller.clusterId(),
             address,
             hosts.describe(address));
       }
+      wasUnused = false;
       established.channel().pipeline().addLast(new ResponseReader(established));
       flush();
     }

@@ -346,6 +346,11 @@ public final class ClientServers {
     return known;
   }
 
+  /** Ends the connections that have had no request for this time, unless somebody keeps them. */
+  public void disconnectUnused(long nanos, long now) {
+    List.copyOf(links.values()).forEach(link -> link.disconnectIfUnused(nanos, now));
+  }
+
   /** Fails the requests that wait for a server. */
   public void close() {
     isClosed = true;

@@ -19,6 +19,8 @@ final class Contacts {
   /** Addresses whose last request has had no answer from a server of the group. */
   private final Set<NodeAddress> down = new HashSet<>();
 
+  private boolean hasReachedAny;
+
   Contacts(List<NodeAddress> given) {
     this.given = List.copyOf(given);
     this.usable = new HashSet<>(given);
@@ -36,7 +38,12 @@ final class Contacts {
     return isUsable(address) && !isDown(address);
   }
 
+  boolean hasReachedAny() {
+    return hasReachedAny;
+  }
+
   void onReached(NodeAddress address) {
+    hasReachedAny = true;
     usable.add(address);
     down.remove(address);
   }

@@ -8,6 +8,7 @@ import io.quorate.Applied;
 import io.quorate.Codec;
 import io.quorate.OutcomeUnknownException;
 import io.quorate.OverloadedException;
+import io.quorate.client.ClientRequest.Ask;
 import io.quorate.client.ClientRequest.Propose;
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.UrgentCommands;
@@ -104,6 +105,35 @@ class UrgentLaneTest {
     assertThat(commandOf(next("!second")).sequence()).isEqualTo(2);
     client.close();
     assertThatThrownBy(open::join).hasCauseInstanceOf(OutcomeUnknownException.class);
+  }
+
+  @Test
+  @DisplayName("a late request is a backlog only if answers occupy its connection")
+  void lateRequest() throws InterruptedException {
+    SessionCommand ordinary = complete("x");
+    var late = client.query(ScriptedServers.NAME, "late");
+    servers.a.next();
+    int before = servers.a.statusRequests.get();
+    // The client asks about a late request at most every 50 ms.
+    Await.until(() -> servers.a.statusRequests.get() > before + 6);
+
+    assertThat(complete("!outage").session()).isEqualTo(ordinary.session());
+
+    // On a slow line, the status waits behind the answers.
+    servers.a.mode = Mode.SILENT;
+    var large = client.query(ScriptedServers.NAME, "large");
+    Held asked = Await.value(
+        servers.a::next,
+        held -> held.request().action() instanceof Ask ask
+            && ask.question().toUtf8().equals("large"));
+    int answered = servers.a.statusRequests.get();
+    Await.until(() -> servers.a.statusRequests.get() > answered);
+    new Held(asked.request(), "x".repeat(16 << 10), asked.responder()).answer(Outcome.DONE);
+    large.join();
+    servers.a.mode = Mode.SLOW;
+
+    assertThat(complete("!slow").session()).isNotEqualTo(ordinary.session());
+    assertThat(late).isNotDone();
   }
 
   @Test
