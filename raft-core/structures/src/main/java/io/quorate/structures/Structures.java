@@ -13,6 +13,7 @@ import io.quorate.model.Internal;
 import io.quorate.model.RaftRole;
 import io.quorate.structures.lease.Acquisition;
 import io.quorate.structures.lease.LeaseExpirer;
+import io.quorate.structures.listener.ConnectionMonitor;
 import io.quorate.structures.request.Failures;
 import io.quorate.structures.request.NodeGroup;
 import io.quorate.structures.request.ThreadScheduler;
@@ -84,6 +85,7 @@ public final class Structures implements AutoCloseable {
   static final Duration DEFAULT_LEASE = Duration.ofSeconds(15);
 
   private final Session session;
+  private final ConnectionMonitor connection;
   private final @Nullable RaftNode<?, ?> node;
 
   /** Each instance is a holder of its own, even on one thread. */
@@ -93,6 +95,7 @@ public final class Structures implements AutoCloseable {
 
   Structures(Session session, @Nullable RaftNode<?, ?> node) {
     this.session = session;
+    this.connection = new ConnectionMonitor(session, session.keeper().length());
     this.node = node;
   }
 
@@ -179,6 +182,30 @@ public final class Structures implements AutoCloseable {
   /** Returns the map with this name. Only callers use the codec: the servers store bytes. */
   public <V> ReplicatedMap<V> map(String name, Codec<V> values) {
     return new ReplicatedMap<>(session, name, values, WriteTerms.NONE);
+  }
+
+  /**
+   * Tells a listener when this process loses its contact with a quorum, so that its view of the
+   * cluster may be stale, and when the contact is back. The first call tells the present state.
+   * This method does not wait for the cluster, and works on a server too.
+   *
+   * <p>While there is such a listener, the process makes one linearizable read in each quarter of
+   * its lease, and at least every 5 s. It is {@link ConnectionState#DISCONNECTED} when such a read
+   * has not succeeded within the same time. With the default lease, an outage is therefore reported
+   * after about 4 to 8 s, and a quick change of leader is not reported.
+   *
+   * <p>The state says nothing about locks and leases, which have their own {@code whenLost}. After
+   * an outage, other listeners catch up by themselves, which may be shortly before or after the
+   * call with {@link ConnectionState#CONNECTED}.
+   *
+   * <p>The calls of a listener alternate between the two states, never overlap, and may block. They
+   * do not wait for other listeners. A slow listener hears of several outages as one. A long pause
+   * of this process counts as an outage, and {@link #close} causes no call.
+   *
+   * @throws LimitExceededException if these structures have too many listeners
+   */
+  public Subscription addConnectionListener(Consumer<ConnectionState> listener) {
+    return connection.add(requireNonNull(listener, "listener"));
   }
 
   /**

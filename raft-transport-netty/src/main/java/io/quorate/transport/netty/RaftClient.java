@@ -133,7 +133,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
    *
    * @param clusterId name of the cluster, as {@link NettyTransport#builder} has it
    * @param commands codec of the commands
-   * @param results codec of the results, as {@code RaftNode.Builder.clients} has it
+   * @param results codec of the results, as {@link io.quorate.RaftNode.Builder#clients} has it
    */
   public static <C, R> Builder<C, R> builder(
       String clusterId, Codec<C> commands, Codec<R> results) {
@@ -164,8 +164,9 @@ public final class RaftClient<C, R> implements AutoCloseable {
   }
 
   /**
-   * Proposes a command with an idempotency key of your caller. See {@code RaftNode.proposeOnce}.
-   * The servers must allow it; see {@code RaftNode.Builder.keys}.
+   * Proposes a command with an idempotency key of your caller. See
+   * {@link io.quorate.RaftNode#proposeOnce}. The servers must allow it; see
+   * {@link io.quorate.RaftNode.Builder#keys}.
    */
   public CompletableFuture<Applied<R>> proposeOnce(String key, C command) {
     return proposeOnce(key, command, timeout);
@@ -240,9 +241,9 @@ public final class RaftClient<C, R> implements AutoCloseable {
   }
 
   /**
-   * Waits until a condition on the state holds. See {@code RaftNode.readWhen}. The servers must
-   * offer it; see {@code RaftNode.Builder.watch}. The watch moves to another server if its own
-   * fails.
+   * Waits until a condition on the state holds. See {@link io.quorate.RaftNode#readWhen}. The
+   * servers must offer it; see {@link io.quorate.RaftNode.Builder#watch}. The watch moves to
+   * another server if its own fails.
    *
    * @return completes with the answer, or with an empty value at the timeout. It fails with an
    *     {@link io.quorate.UnavailableException} if no server has answered a second after that, and
@@ -266,7 +267,8 @@ public final class RaftClient<C, R> implements AutoCloseable {
 
   /**
    * Reads the change feed: the commands that the cluster has applied, in order, from an index on.
-   * See {@code RaftNode.changes}. The servers must allow it; see {@code RaftNode.Builder.changes}.
+   * See {@link io.quorate.RaftNode#changes}. The servers must allow it; see
+   * {@link io.quorate.RaftNode.Builder#changes}.
    *
    * @param from index of the first entry that can be in the answer, at least 1
    * @return completes as soon as there is a command, or with an empty list after some seconds. It
@@ -657,8 +659,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
      * <p>When a server restarts at a new IP address, the JVM's DNS cache keeps the old one for up
      * to 30 s. The servers therefore tell their clients the IP addresses of the members, and a
      * client uses one, with a warning, until the name works again. This needs a direct connection
-     * to a member: a client behind a proxy is told nothing, and one that was idle during a whole
-     * rollout waits for its cache.
+     * to a member: a client behind a proxy is told nothing.
      */
     public Builder<C, R> servers(String... addresses) {
       return servers(Arrays.asList(addresses));
@@ -859,7 +860,8 @@ public final class RaftClient<C, R> implements AutoCloseable {
     }
 
     /**
-     * Returns a client, which connects with its first request.
+     * Returns a client, which connects with its first request. From then on, it keeps one
+     * connection and follows the members, also while it is idle.
      *
      * @throws IllegalStateException if there is no server
      * @throws UncheckedIOException if the files of {@link #tls} cannot be used, or if the

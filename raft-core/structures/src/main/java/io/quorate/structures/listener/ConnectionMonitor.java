@@ -1,0 +1,222 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.structures.listener;
+
+import io.quorate.NodeStoppedException;
+import io.quorate.structures.ConnectionState;
+import io.quorate.structures.LimitExceededException;
+import io.quorate.structures.Subscription;
+import io.quorate.structures.request.Failures;
+import io.quorate.structures.request.Scheduler;
+import io.quorate.structures.request.Ticker;
+import io.quorate.structures.session.Session;
+import io.quorate.structures.state.Question;
+import io.quorate.text.SafeLogger;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The listeners of the {@link ConnectionState}, and the linearizable read that they share. An open
+ * socket would prove nothing, because its server may be cut off. Without a listener, there is no
+ * timer and no read. Safe for use by any thread.
+ *
+ * <p>A read confirms the time at which it was <i>sent</i>. The next one follows a period later, and
+ * the process is disconnected after two periods.
+ */
+public final class ConnectionMonitor {
+  private static final SafeLogger LOG = SafeLogger.of(ConnectionMonitor.class);
+
+  /** A question that the servers of every release answer. */
+  private static final Question PROBE = new Question.CounterValue("-");
+
+  private static final long MAX_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(5);
+  private static final int TICKS_IN_PERIOD = 5;
+
+  private final Session session;
+  private final Scheduler scheduler;
+  private final long periodNanos;
+  private final Runnable nextTick = this::planNextTick;
+  private final Set<Listener> listeners = new LinkedHashSet<>();
+
+  /** The present state, or null until the first read has had its time. */
+  private @Nullable ConnectionState state;
+
+  private long confirmedAt;
+  private boolean isTicking;
+  private volatile boolean hasNodeStopped;
+
+  /** The last read. Only the timer uses this field. */
+  private CompletableFuture<?> read = CompletableFuture.completedFuture(null);
+
+  public ConnectionMonitor(Session session, Duration lease) {
+    this.session = session;
+    this.scheduler = session.scheduler();
+    this.periodNanos = Math.min(lease.toNanos() / 4, MAX_PERIOD_NANOS);
+  }
+
+  public Subscription add(Consumer<ConnectionState> consumer) {
+    Listener listener = new Listener(consumer);
+    if (!session.listenerPlaces().tryAcquire()) {
+      throw new LimitExceededException("the limit of " + session.group().maxListeners()
+          + " listeners of these Structures is reached");
+    }
+    synchronized (this) {
+      listeners.add(listener);
+    }
+    if (!session.register(listener)) {
+      listener.close();
+      throw Failures.closed();
+    }
+    start(listener);
+    return listener;
+  }
+
+  private synchronized void start(Listener listener) {
+    if (!isTicking) {
+      state = null;
+      confirmedAt = scheduler.nanos() - periodNanos;
+      scheduler.schedule(this::tick, 0);
+      isTicking = true;
+    }
+    listener.wake();
+  }
+
+  private void tick() {
+    synchronized (this) {
+      // A stopped node never returns, and the timer's thread must be able to end.
+      if (listeners.isEmpty() || (hasNodeStopped && state == ConnectionState.DISCONNECTED)) {
+        isTicking = false;
+        return;
+      }
+    }
+    Ticker.planSurely(nextTick);
+    boolean isReadDue;
+    synchronized (this) {
+      long age = scheduler.nanos() - confirmedAt;
+      if (age >= 2 * periodNanos) {
+        publish(ConnectionState.DISCONNECTED);
+      }
+      isReadDue = age >= periodNanos;
+    }
+    if (isReadDue && read.isDone()) {
+      long sentAt = scheduler.nanos();
+      read = Failures.attempt(() -> session.group().read(PROBE))
+          .whenComplete((result, failure) -> onAnswer(sentAt, failure));
+    }
+  }
+
+  private void planNextTick() {
+    scheduler.schedule(this::tick, periodNanos / TICKS_IN_PERIOD);
+  }
+
+  private void onAnswer(long sentAt, @Nullable Throwable failure) {
+    if (failure == null) {
+      confirm(sentAt);
+    } else if (Failures.unwrap(failure) instanceof NodeStoppedException) {
+      hasNodeStopped = true;
+    } else if (!session.isClosing()) {
+      session.warn("The cluster does not confirm the connection", failure);
+    }
+  }
+
+  private synchronized void confirm(long sentAt) {
+    confirmedAt = sentAt - confirmedAt > 0 ? sentAt : confirmedAt;
+    // An older answer would leave the next read too little time, and the state would flap.
+    if (isTicking && scheduler.nanos() - sentAt < periodNanos) {
+      publish(ConnectionState.CONNECTED);
+    }
+  }
+
+  private void publish(ConnectionState present) {
+    state = present;
+    listeners.forEach(Listener::wake);
+  }
+
+  /** One listener. The lock of the {@code ConnectionMonitor} guards its fields. */
+  private final class Listener implements Subscription, Session.Activity {
+    private final Consumer<ConnectionState> consumer;
+    private final CompletableFuture<Void> ready = session.newFuture();
+    private final Runnable task = this::tell;
+    private @Nullable ConnectionState told;
+
+    /** The first state that has differed from {@link #told}, even if it is over, or null. */
+    private @Nullable ConnectionState untold;
+
+    private boolean isRunning;
+
+    Listener(Consumer<ConnectionState> consumer) {
+      this.consumer = consumer;
+    }
+
+    void wake() {
+      if (untold == null && state != told) {
+        untold = state;
+      }
+      if (untold != null && !isRunning) {
+        isRunning = true;
+        // The other listeners may all wait for the cluster, so this one gets its own thread.
+        scheduler.leaseCallbacks().execute(task);
+      }
+    }
+
+    private void tell() {
+      try {
+        ConnectionState news = takeNews();
+        if (news != null) {
+          call(news);
+          ready.complete(null);
+        }
+      } finally {
+        synchronized (ConnectionMonitor.this) {
+          isRunning = false;
+          if (listeners.contains(this)) {
+            wake();
+          }
+        }
+      }
+    }
+
+    private @Nullable ConnectionState takeNews() {
+      synchronized (ConnectionMonitor.this) {
+        told = untold;
+        untold = state == told ? null : state;
+        return listeners.contains(this) ? told : null;
+      }
+    }
+
+    private void call(ConnectionState news) {
+      try {
+        consumer.accept(news);
+      } catch (Throwable e) {
+        LOG.warn("A listener of the connection has failed, and stays registered", e);
+      }
+    }
+
+    @Override
+    public CompletableFuture<Void> whenReady() {
+      return ready.copy();
+    }
+
+    @Override
+    public void close() {
+      synchronized (ConnectionMonitor.this) {
+        if (!listeners.remove(this)) {
+          return;
+        }
+      }
+      session.listenerPlaces().release();
+      session.unregister(this);
+      ready.completeExceptionally(new IllegalStateException("the listener is closed"));
+    }
+
+    @Override
+    public CompletableFuture<?> stop() {
+      close();
+      return CompletableFuture.completedFuture(null);
+    }
+  }
+}
