@@ -50,6 +50,8 @@ import org.jspecify.annotations.Nullable;
  * long order = structures.counter("orders").incrementAndGet();
  * }</pre>
  *
+ * <p>Guide: <a href="{@docRoot}/../use/locks.html">docs/use/locks.md</a>.
+ *
  * <p>Other processes use {@link RemoteStructures}. A structure needs no creation, and its name has
  * 1 to 255 bytes in UTF-8. Each kind of structure has its own names. A name of another length
  * causes an {@link IllegalArgumentException}. Logs and exceptions show a {@code ?} for each control

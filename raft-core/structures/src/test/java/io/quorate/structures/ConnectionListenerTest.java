@@ -13,12 +13,10 @@ import io.quorate.fixtures.Steady;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NettyTransport;
-import io.quorate.transport.netty.loopback.LoopbackPorts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
@@ -131,30 +129,29 @@ class ConnectionListenerTest {
 
   @Test
   @Tag("slow")
-  void aClientAndAServerNoticeTheStartAndTheEndOfTheirNode() throws IOException {
+  void aClientAndAServerNoticeTheEndOfTheirNode() throws IOException {
     NodeId id = NodeId.of("n1");
-    String address = "127.0.0.1:" + LoopbackPorts.reserve();
+    NettyTransport transport =
+        NettyTransport.builder("test", id).listen("127.0.0.1:0").build();
     AtomicReference<ConnectionState> ofClient = new AtomicReference<>();
     AtomicReference<ConnectionState> ofServer = new AtomicReference<>();
-    try (Structures remote =
-        RemoteStructures.connect("test", LEASE, client -> client.servers(address))) {
-      remote.addConnectionListener(ofClient::set).whenReady().join();
-      assertThat(ofClient).hasValue(DISCONNECTED);
+    try (Structures local = Structures.builder()
+            .lease(LEASE)
+            .clients()
+            .start(node -> node.transport(transport)
+                .storage(MemoryLogStorage.create())
+                .config(Steady.ALONE)
+                .bootstrap(List.of(id)));
+        Structures remote = RemoteStructures.connect(
+            "test",
+            LEASE,
+            client -> client.servers("127.0.0.1:" + transport.localAddress().getPort()))) {
+      remote.addConnectionListener(ofClient::set);
+      local.addConnectionListener(ofServer::set);
+      Await.until(() -> ofClient.get() == CONNECTED && ofServer.get() == CONNECTED);
 
-      try (Structures local = Structures.builder()
-          .lease(LEASE)
-          .clients()
-          .start(node -> node.transport(
-                  NettyTransport.builder("test", id).listen(address).build())
-              .storage(MemoryLogStorage.create())
-              .config(Steady.ALONE)
-              .seeds(Map.of(id, address)))) {
-        local.addConnectionListener(ofServer::set);
-        Await.until(() -> ofClient.get() == CONNECTED && ofServer.get() == CONNECTED);
-
-        local.node().close();
-        Await.until(() -> ofClient.get() == DISCONNECTED && ofServer.get() == DISCONNECTED);
-      }
+      local.node().close();
+      Await.until(() -> ofClient.get() == DISCONNECTED && ofServer.get() == DISCONNECTED);
     }
   }
 

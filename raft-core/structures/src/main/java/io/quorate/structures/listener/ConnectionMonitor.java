@@ -139,7 +139,7 @@ public final class ConnectionMonitor {
   /** One listener. The lock of the {@code ConnectionMonitor} guards its fields. */
   private final class Listener implements Subscription, Session.Activity {
     private final Consumer<ConnectionState> consumer;
-    private final CompletableFuture<Void> ready = session.newFuture();
+    private final CompletableFuture<Void> ready = session.newWait();
     private final Runnable task = this::tell;
     private @Nullable ConnectionState told;
 
