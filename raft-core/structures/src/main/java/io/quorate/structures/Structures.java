@@ -192,9 +192,9 @@ public final class Structures implements AutoCloseable {
    * This method does not wait for the cluster, and works on a server too.
    *
    * <p>While there is such a listener, the process makes one linearizable read in each quarter of
-   * its lease, and at least every 5 s. It is {@link ConnectionState#DISCONNECTED} when such a read
-   * has not succeeded within the same time. With the default lease, an outage is therefore reported
-   * after about 4 to 8 s, and a quick change of leader is not reported.
+   * its lease, within the bounds of 250 ms and 5 s. It is {@link ConnectionState#DISCONNECTED} when
+   * such a read has not succeeded within the same time. With the default lease, an outage is
+   * therefore reported after about 4 to 8 s, and a quick change of leader is not reported.
    *
    * <p>The state says nothing about locks and leases, which have their own {@code whenLost}. After
    * an outage, other listeners catch up by themselves, which may be shortly before or after the
@@ -202,7 +202,8 @@ public final class Structures implements AutoCloseable {
    *
    * <p>The calls of a listener alternate between the two states, never overlap, and may block. They
    * do not wait for other listeners. A slow listener hears of several outages as one. A long pause
-   * of this process counts as an outage, and {@link #close} causes no call.
+   * of this process counts as an outage, and so does an overload that delays or refuses its reads.
+   * {@link #close} causes no call.
    *
    * @throws LimitExceededException if these structures have too many listeners
    */

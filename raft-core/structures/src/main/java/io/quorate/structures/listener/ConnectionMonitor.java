@@ -33,6 +33,7 @@ public final class ConnectionMonitor {
   /** A question that the servers of every release answer. */
   private static final Question PROBE = new Question.CounterValue("-");
 
+  private static final long MIN_PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
   private static final long MAX_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(5);
   private static final int TICKS_IN_PERIOD = 5;
 
@@ -55,7 +56,7 @@ public final class ConnectionMonitor {
   public ConnectionMonitor(Session session, Duration lease) {
     this.session = session;
     this.scheduler = session.scheduler();
-    this.periodNanos = Math.min(lease.toNanos() / 4, MAX_PERIOD_NANOS);
+    this.periodNanos = Math.max(MIN_PERIOD_NANOS, Math.min(lease.toNanos() / 4, MAX_PERIOD_NANOS));
   }
 
   public Subscription add(Consumer<ConnectionState> consumer) {

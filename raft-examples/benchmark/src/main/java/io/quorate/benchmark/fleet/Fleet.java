@@ -10,8 +10,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -24,6 +26,7 @@ final class Fleet implements AutoCloseable {
   private final List<ChildJvm<?>> children = new ArrayList<>();
   private final Map<Integer, ChildJvm<Registry.Server>> servers = new HashMap<>();
   private final List<ChildJvm<Instances>> clients = new ArrayList<>();
+  private final Set<String> removed = new HashSet<>();
   private final Workspace workspace;
   private Duration cpuOfStopped = Duration.ZERO;
   private int instances;
@@ -60,7 +63,8 @@ final class Fleet implements AutoCloseable {
   }
 
   private ChildJvm<?> takeServer(int number) {
-    ChildJvm<?> server = requireNonNull(servers.remove(number));
+    ChildJvm<Registry.Server> server = requireNonNull(servers.remove(number));
+    removed.addAll(server.call(Registry.Server::takeRemoved));
     cpuOfStopped = cpuOfStopped.plus(cpuOf(server));
     return server;
   }
@@ -120,10 +124,11 @@ final class Fleet implements AutoCloseable {
 
   /** Returns how many instances any observer has seen removed since the last call. */
   long takeRemovals() {
-    return clients.stream()
-        .flatMap(child -> child.call(Instances::takeRemoved).stream())
-        .distinct()
-        .count();
+    clients.forEach(child -> removed.addAll(child.call(Instances::takeRemoved)));
+    servers.values().forEach(child -> removed.addAll(child.call(Registry.Server::takeRemoved)));
+    int count = removed.size();
+    removed.clear();
+    return count;
   }
 
   private <H> ChildJvm<H> launch(String name, List<String> ownOptions, ChildJvm.Start<H> start)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.benchmark.fleet;
 
+import io.quorate.Codec;
 import io.quorate.RaftException;
 import io.quorate.RaftServer;
 import io.quorate.examples.bench.engine.ChildJvm;
@@ -9,12 +10,16 @@ import io.quorate.structures.ConnectionState;
 import io.quorate.structures.RemoteStructures;
 import io.quorate.structures.Structures;
 import io.quorate.transport.netty.NettyTransport;
+import io.quorate.transport.netty.RaftClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
 
 /** The structures as a group of three servers, with the default settings. */
@@ -38,19 +43,42 @@ record QuorateRegistry(List<Integer> ports, Duration lease) implements Registry 
         .dataDirectory(directory)
         .seeds(seeds)
         .start();
-    return new Member(server, Structures.builder().clients().start(server, GROUP));
+    Structures structures = Structures.builder().clients().start(server, GROUP);
+    BlockingQueue<String> removed = new LinkedBlockingQueue<>();
+    new User(structures).followInstances(name -> {}, removed::add);
+    return new Member(server, structures, removed);
   }
 
   @Override
   public Client connect(Consumer<Boolean> isConnected) {
     Structures structures = RemoteStructures.connect(
-        CLUSTER, lease, client -> client.servers(addresses()).group(GROUP));
+        CLUSTER,
+        lease,
+        client -> client.servers(addresses()).group(GROUP).shareThreadWith(SharedThread.OWNER));
     structures.addConnectionListener(
         state -> isConnected.accept(state == ConnectionState.CONNECTED));
-    return new Remote(structures);
+    return new User(structures);
   }
 
-  private record Member(RaftServer server, Structures structures) implements Server {
+  /**
+   * The owner of the network thread of all clients in a process, which never connects. Hundreds of
+   * such threads would take the cores from the servers on the same machine.
+   */
+  private static final class SharedThread {
+    static final RaftClient<?, ?> OWNER = RaftClient.builder(CLUSTER, Codec.utf8(), Codec.utf8())
+        .servers(LOOPBACK + ":1")
+        .build();
+  }
+
+  private record Member(RaftServer server, Structures structures, BlockingQueue<String> removed)
+      implements Server {
+    @Override
+    public List<String> takeRemoved() {
+      List<String> taken = new ArrayList<>();
+      removed.drainTo(taken);
+      return taken;
+    }
+
     @Override
     public boolean isReady() {
       return structures.node().health().ready();
@@ -63,7 +91,7 @@ record QuorateRegistry(List<Integer> ports, Duration lease) implements Registry 
     }
   }
 
-  private record Remote(Structures structures) implements Client {
+  private record User(Structures structures) implements Client {
     @Override
     public void register(String name) {
       structures.map("instances").register(name, name);

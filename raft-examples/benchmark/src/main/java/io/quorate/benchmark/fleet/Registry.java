@@ -15,11 +15,16 @@ interface Registry extends Serializable {
   interface Server extends AutoCloseable {
     boolean isReady();
 
+    /** Returns the removals since the last call, of which a returning client could miss some. */
+    default List<String> takeRemoved() {
+      return List.of();
+    }
+
     @Override
     void close();
   }
 
-  /** A client with its own session, connections and threads, which ends with its process. */
+  /** A client with its own session and connections, which ends with its process. */
   interface Client {
     /** Keeps an ephemeral entry alive. Does not wait for it. */
     void register(String name);

@@ -120,6 +120,11 @@ record ZooKeeperRegistry(List<Integer> ports, List<Integer> peerPorts, Duration 
       cache.listenable().addListener((type, before, after) -> {
         String path = (after == null ? before : after).getPath();
         if (!path.equals(INSTANCES)) {
+          if (before != null
+              && after != null
+              && before.getStat().getCzxid() != after.getStat().getCzxid()) {
+            removed.accept(path);
+          }
           (after == null ? removed : present).accept(path);
         }
       });

@@ -17,9 +17,9 @@ class FleetBenchmarkTest {
   private static final int INSTANCES = 40;
 
   @Test
-  void noServerGetsTwoConnectionsOfAClient(@TempDir Path data) throws Exception {
+  void aFleetKeepsItsEntriesAndFewConnections(@TempDir Path data) throws Exception {
     List<FleetBenchmark.Row> rows = new ArrayList<>();
-    var plan = new FleetBenchmark.Plan(INSTANCES, Duration.ofSeconds(6), Duration.ofSeconds(6));
+    var plan = new FleetBenchmark.Plan(INSTANCES, Duration.ofSeconds(15), Duration.ofSeconds(20));
 
     FleetBenchmark.run("Quorate", plan, data, rows::add);
 
@@ -27,6 +27,11 @@ class FleetBenchmarkTest {
     assertThat(rows)
         .hasSize(4)
         .allSatisfy(row -> assertThat(row.peak()).isBetween(INSTANCES / 3L, INSTANCES + 20L));
+    assertThat(rows).allMatch(row -> row.removals() == 0);
+    // A pause of the machine is a further fault, which may come just before one of the counts.
+    assertThat(rows.subList(2, 4))
+        .anyMatch(
+            row -> row.connections().stream().mapToLong(Long::longValue).sum() <= INSTANCES + 20);
     assertThat(data).isEmptyDirectory();
   }
 }

@@ -65,13 +65,7 @@ final class RequestSender {
     /** The request fails early if {@link ServerMonitor} gives up its server. */
     MOVABLE,
     /** The request is fixed, and its end does not change which server the client prefers. */
-    PROBE,
-
-    /**
-     * A probe that no call has caused. It never leads to another identity, because the client's own
-     * cluster may be back before the next call.
-     */
-    IDLE_PROBE
+    PROBE
   }
 
   /**
@@ -92,6 +86,12 @@ final class RequestSender {
 
   /** Links with requests that were not flushed yet. */
   private final Queue<ClientLink> toFlush = new ArrayDeque<>();
+
+  /**
+   * No call has caused the present probes. They must not lead to another identity, because the
+   * client's own cluster may be back before the next call.
+   */
+  private boolean isIdle;
 
   private boolean isFlushPlanned;
 
@@ -114,8 +114,10 @@ final class RequestSender {
   }
 
   MemberTracker newMemberTracker() {
-    Prober idle = (link, receiver) -> askStatus(link, Kind.IDLE_PROBE, System.nanoTime(), receiver);
-    return new MemberTracker(servers, routeFinder, idle);
+    return new MemberTracker(servers, routeFinder, (link, receiver) -> {
+      isIdle = true;
+      probeOn(link, receiver);
+    });
   }
 
   ClientServers servers() {
@@ -178,6 +180,7 @@ final class RequestSender {
     Request request = new Request(
         link, new ClientRequest(about, millis, action, sent), kind, now, limit, handler);
     request.withoutIdentity = isChecked && !guard.expected().identity().isKnown() ? fields : null;
+    isIdle &= kind == Kind.PROBE;
     link.send(request);
     if (!toFlush.contains(link)) {
       toFlush.add(link);
@@ -246,6 +249,9 @@ final class RequestSender {
   private void askReport(
       ClientLink link, Kind kind, long now, Consumer<@Nullable ServerReport> receiver) {
     ask(link, group, new Status(), Fields.NONE, kind, now + attemptNanos, (response, failure) -> {
+      if (response != null) {
+        link.onStatus(now);
+      }
       ServerReport report = null;
       try {
         if (response != null && response.outcome() == Outcome.DONE && !isFromNewServer(response)) {
@@ -265,7 +271,6 @@ final class RequestSender {
   }
 
   private void onStatus(ClientLink link, Kind kind, @Nullable RaftStatus status) {
-    link.onStatus();
     if (status != null) {
       servers.onIdentified(link.address(), status.self());
     }
@@ -372,7 +377,7 @@ final class RequestSender {
           new RequestFailedException(delivery, guard.describe(server, response));
       if (origin == Origin.STRANGER) {
         routeFinder.onStranger(server);
-        if (kind != Kind.IDLE_PROBE) {
+        if (!isIdle) {
           guard.surveyIfDue(servers, prober, now);
         }
       }
@@ -392,7 +397,7 @@ final class RequestSender {
         if (response == null && servers.isInUse(link)) {
           routeFinder.onDown(server);
         }
-        if (kind != Kind.PROBE && kind != Kind.IDLE_PROBE) {
+        if (kind != Kind.PROBE) {
           noteAnswer(response, System.nanoTime());
         }
         handler.onAnswer(response, failure);

@@ -57,9 +57,6 @@ public final class RunningClient {
   /** Number of bytes of open calls from which they count as a backlog. */
   private static final long BACKLOG_BYTES = 64 << 10;
 
-  /** The same beside a late request, as on a slow line. Arriving answers count too. */
-  private static final long SLOW_BACKLOG_BYTES = 8 << 10;
-
   /** Age from which a request is late. */
   private static final long BACKLOG_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
@@ -94,6 +91,9 @@ public final class RunningClient {
   private final CallDispatcher urgentDispatcher;
   private final ConnectionKeeper keeper;
   private final EventLoopQueue<ClientCall<?>> started;
+
+  /** Time of the first urgent command since the last answer. Confined to the event loop. */
+  private long unansweredSince = System.nanoTime();
 
   /**
    * Creates a client that is not connected yet.
@@ -235,7 +235,7 @@ public final class RunningClient {
 
   /** Takes the second lane only with a connection, because a server may refuse a further one. */
   private void chooseLane(ClientCall<?> call, long now) {
-    if (timer.isClosed() || !hasBacklog(now)) {
+    if (timer.isClosed() || !(noteUrgent(now) || hasBacklog(now))) {
       beginOnce(call, dispatcher);
       return;
     }
@@ -262,8 +262,19 @@ public final class RunningClient {
     return open >= BACKLOG_BYTES
         || dispatcher.isBacklogged()
         || servers.lateServers(now - BACKLOG_NANOS).stream()
-            .anyMatch(
-                late -> open + servers.link(late).bytesReadSinceStatus() >= SLOW_BACKLOG_BYTES);
+            .anyMatch(late -> servers.link(late).isCongested(open, now));
+  }
+
+  /**
+   * Notes an urgent command. Returns whether the first connection has answered nothing since an
+   * earlier one, as after a firewall has dropped it.
+   */
+  private boolean noteUrgent(long now) {
+    ClientLink link = sender.servers().link(sender.servers().current());
+    if (!link.isConnected() || link.isIdle() || link.hasAnsweredSince(unansweredSince)) {
+      unansweredSince = now;
+    }
+    return now - unansweredSince >= BACKLOG_NANOS;
   }
 
   private static void beginOnce(ClientCall<?> call, CallDispatcher lane) {

@@ -49,6 +49,9 @@ public final class ClientLink {
   /** Shortest life of a connection to the wrong server. */
   private static final long REDIAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+  /** Number of bytes that can delay a request on a slow line. */
+  private static final long CONGESTION_BYTES = 8 << 10;
+
   private final NodeAddress address;
   private final boolean isOperator;
   private final CallingEnd.Client caller;
@@ -87,6 +90,7 @@ public final class ClientLink {
   /** The last connection has ended because nobody used it, so the next one is no news. */
   private boolean wasUnused;
 
+  private long statusAskedAt = answeredAt;
   private long bytesAtStatus;
 
   public ClientLink(NodeAddress address, String clusterId, Dialer dialer) {
@@ -278,12 +282,19 @@ public final class ClientLink {
   }
 
   /** Notes the answer to a request for the status, which has waited behind all earlier answers. */
-  public void onStatus() {
+  public void onStatus(long madeAt) {
+    statusAskedAt = madeAt;
     bytesAtStatus = bytesRead();
   }
 
-  public long bytesReadSinceStatus() {
-    return Math.max(0, bytesRead() - bytesAtStatus);
+  /**
+   * Returns whether the line may be the reason for a late request: many bytes have arrived since
+   * the last status, or many wait and no later request for the status has come through.
+   */
+  public boolean isCongested(long openBytes, long now) {
+    return connection != null
+        && (bytesRead() - bytesAtStatus >= CONGESTION_BYTES
+            || (openBytes >= CONGESTION_BYTES && statusAskedAt - oldestMovable(now) <= 0));
   }
 
   /** Returns whether the socket has taken further bytes of a backlog since the last call. */

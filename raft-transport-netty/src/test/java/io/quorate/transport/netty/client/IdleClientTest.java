@@ -196,6 +196,12 @@ class IdleClientTest {
 
           Await.until(() -> idle.client.ask(known ->
               known.hasAnsweredSince(address, before) && known.link(address).isIdle()));
+          // The search for a route follows the tracker's answers with probes of its own.
+          idle.client
+              .network
+              .loop()
+              .execute(() -> idle.first.probe(address, System.nanoTime(), status -> {}));
+          Await.until(() -> idle.client.ask(known -> known.link(address).isIdle()));
           assertThat(idle.client.<Integer>ask(any -> idle.first.guard().adoptions()))
               .isZero();
         }

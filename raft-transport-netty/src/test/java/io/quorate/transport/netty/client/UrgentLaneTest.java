@@ -112,6 +112,9 @@ class UrgentLaneTest {
   void lateRequest() throws InterruptedException {
     SessionCommand ordinary = complete("x");
     var late = client.query(ScriptedServers.NAME, "late");
+    for (int i = 0; i < 64; i++) {
+      var unused = client.query(ScriptedServers.NAME, "poll");
+    }
     servers.a.next();
     int before = servers.a.statusRequests.get();
     // The client asks about a late request at most every 50 ms.
@@ -134,6 +137,22 @@ class UrgentLaneTest {
 
     assertThat(complete("!slow").session()).isNotEqualTo(ordinary.session());
     assertThat(late).isNotDone();
+  }
+
+  @Test
+  @DisplayName("urgent commands leave a connection that has fallen silent")
+  void silentConnection() throws InterruptedException {
+    SessionCommand ordinary = complete("x");
+    servers.a.mode = Mode.SILENT;
+    int before = servers.a.statusRequests.get();
+    var lost = client.propose("!lost");
+    Await.until(() -> servers.a.statusRequests.get() > before);
+    servers.a.mode = Mode.SLOW;
+    long silentAt = System.nanoTime();
+    Await.until(() -> System.nanoTime() - silentAt > 250_000_000);
+
+    assertThat(complete("!next").session()).isNotEqualTo(ordinary.session());
+    assertThat(lost).isNotDone();
   }
 
   @Test
