@@ -5,22 +5,32 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Codec;
+import io.quorate.RaftNode;
+import io.quorate.RaftServer;
 import io.quorate.fixtures.Await;
 import io.quorate.fixtures.Steady;
+import io.quorate.message.AppendEntries;
 import io.quorate.model.NodeId;
+import io.quorate.spi.Transport;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.RaftClient;
 import io.quorate.transport.netty.client.ScriptedServers.Mode;
+import io.quorate.transport.netty.fixtures.FreePorts;
+import io.quorate.transport.netty.fixtures.Patient;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -207,6 +217,65 @@ class IdleClientTest {
         }
       }
     }
+  }
+
+  @Test
+  @Tag("slow")
+  @DisplayName("the questions of an idle client wake no quiescent group")
+  void quiescence(@TempDir Path directory) throws IOException {
+    List<NodeAddress> addresses = List.of(FreePorts.next(), FreePorts.next());
+    Map<NodeId, String> seeds = Map.of(
+        NodeId.of("a"),
+        addresses.get(0).toString(),
+        NodeId.of("b"),
+        addresses.get(1).toString());
+    AtomicInteger quietPolls = new AtomicInteger();
+    List<RaftServer> servers = new ArrayList<>();
+    List<RaftNode<Long, Long>> nodes = new ArrayList<>();
+    try (Idle idle = new Idle(addresses)) {
+      for (var seed : seeds.entrySet()) {
+        Transport real =
+            Patient.transport("cluster", seed.getKey()).listen(seed.getValue()).build();
+        servers.add(
+            0,
+            RaftServer.builder()
+                .transport(onAppend(real, () -> quietPolls.set(0)))
+                .dataDirectory(directory.resolve(seed.getKey().value()))
+                .seeds(seeds)
+                .start());
+        nodes.add(servers
+            .get(0)
+            .node(0, new CounterCluster.Counter(), Codec.int64())
+            .clients(Codec.int64())
+            .start());
+      }
+      Await.until(nodes, () -> nodes.stream().allMatch(node -> node.health().ready()));
+      idle.probe(idle.first, addresses.get(0));
+
+      Await.until(() -> {
+        long before = System.nanoTime();
+        idle.checkAfter(LATER);
+        // A group that is awake sends a heartbeat at least in every second poll.
+        Await.until(() -> System.nanoTime() - before > 50_000_000);
+        return idle.client.ask(known -> known.hasAnsweredSince(known.current(), before))
+            && quietPolls.incrementAndGet() >= 10;
+      });
+    } finally {
+      servers.forEach(RaftServer::close);
+    }
+  }
+
+  private static Transport onAppend(Transport real, Runnable action) {
+    return (Transport) Proxy.newProxyInstance(
+        Transport.class.getClassLoader(),
+        new Class<?>[] {Transport.class},
+        (proxy, method, arguments) -> {
+          if (method.getName().equals("send")
+              && ((List<?>) arguments[0]).stream().anyMatch(AppendEntries.class::isInstance)) {
+            action.run();
+          }
+          return method.invoke(real, arguments);
+        });
   }
 
   @Test

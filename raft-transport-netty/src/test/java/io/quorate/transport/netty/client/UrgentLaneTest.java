@@ -147,9 +147,9 @@ class UrgentLaneTest {
     int before = servers.a.statusRequests.get();
     var lost = client.propose("!lost");
     Await.until(() -> servers.a.statusRequests.get() > before);
-    servers.a.mode = Mode.SLOW;
     long silentAt = System.nanoTime();
     Await.until(() -> System.nanoTime() - silentAt > 250_000_000);
+    servers.a.mode = Mode.SLOW;
 
     assertThat(complete("!next").session()).isNotEqualTo(ordinary.session());
     assertThat(lost).isNotDone();
