@@ -24,6 +24,7 @@ import io.quorate.transport.netty.link.RequestFailedException;
 import io.quorate.transport.netty.link.RequestFailedException.Delivery;
 import io.quorate.transport.netty.route.ClientServers;
 import io.quorate.transport.netty.route.IdentityGuard;
+import io.quorate.transport.netty.route.MemberTracker;
 import io.quorate.transport.netty.route.Prober;
 import io.quorate.transport.netty.route.RouteFinder;
 import io.quorate.wire.Fields;
@@ -46,6 +47,9 @@ final class RequestSender {
 
   /** The same pause while the group has no identity, so that calls stay with the given servers. */
   private static final long FORMING_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+  /** Time for which a connection that was opened in advance stays without a request. */
+  private static final long STANDBY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   /** Receives the end of a request, on the event loop: a response, or why there is none. */
   interface Handler {
@@ -83,6 +87,12 @@ final class RequestSender {
   /** Links with requests that were not flushed yet. */
   private final Queue<ClientLink> toFlush = new ArrayDeque<>();
 
+  /**
+   * No call has caused the present probes. They must not lead to another identity, because the
+   * client's own cluster may be back before the next call.
+   */
+  private boolean isIdle;
+
   private boolean isFlushPlanned;
 
   private long askMembersAt = System.nanoTime();
@@ -101,6 +111,13 @@ final class RequestSender {
   RequestSender withOwnLinks() {
     return new RequestSender(
         loop, group, servers.withOwnLinks(), guard, Duration.ofNanos(attemptNanos));
+  }
+
+  MemberTracker newMemberTracker() {
+    return new MemberTracker(servers, routeFinder, (link, receiver) -> {
+      isIdle = true;
+      probeOn(link, receiver);
+    });
   }
 
   ClientServers servers() {
@@ -163,6 +180,7 @@ final class RequestSender {
     Request request = new Request(
         link, new ClientRequest(about, millis, action, sent), kind, now, limit, handler);
     request.withoutIdentity = isChecked && !guard.expected().identity().isKnown() ? fields : null;
+    isIdle &= kind == Kind.PROBE;
     link.send(request);
     if (!toFlush.contains(link)) {
       toFlush.add(link);
@@ -217,6 +235,7 @@ final class RequestSender {
   /** Connects to a server before a request needs it, and notes if that fails. */
   void connect(NodeAddress server, long now) {
     ClientLink link = servers.link(server);
+    link.keepUntil(now + STANDBY_NANOS);
     if (!link.isConnected() && link.isIdle()) {
       askStatus(link, Kind.FIXED, now, status -> {});
     }
@@ -230,6 +249,9 @@ final class RequestSender {
   private void askReport(
       ClientLink link, Kind kind, long now, Consumer<@Nullable ServerReport> receiver) {
     ask(link, group, new Status(), Fields.NONE, kind, now + attemptNanos, (response, failure) -> {
+      if (response != null) {
+        link.onStatus(now);
+      }
       ServerReport report = null;
       try {
         if (response != null && response.outcome() == Outcome.DONE && !isFromNewServer(response)) {
@@ -355,7 +377,9 @@ final class RequestSender {
           new RequestFailedException(delivery, guard.describe(server, response));
       if (origin == Origin.STRANGER) {
         routeFinder.onStranger(server);
-        guard.surveyIfDue(servers, prober, now);
+        if (!isIdle) {
+          guard.surveyIfDue(servers, prober, now);
+        }
       }
       end(null, failure);
       if (origin != Origin.OWN) {
