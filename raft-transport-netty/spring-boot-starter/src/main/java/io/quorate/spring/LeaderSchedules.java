@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.spring;
 
+import io.quorate.spring.schedule.CronMonitor;
+import io.quorate.spring.schedule.RecordedJob;
+import io.quorate.spring.schedule.Schedule;
+import io.quorate.spring.schedule.ScheduledTaskReplacement;
 import io.quorate.structures.ReplicatedMap;
 import io.quorate.structures.Structures;
 import java.lang.reflect.Method;

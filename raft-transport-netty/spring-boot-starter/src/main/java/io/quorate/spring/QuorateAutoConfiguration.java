@@ -2,6 +2,7 @@
 package io.quorate.spring;
 
 import io.quorate.RaftServer;
+import io.quorate.spring.schedule.CronMonitor;
 import io.quorate.structures.Structures;
 import java.io.IOException;
 import org.springframework.beans.factory.ObjectProvider;

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quorate.fixtures.Await;
+import io.quorate.spring.schedule.RecordedJob;
 import io.quorate.structures.Structures;
 import java.time.Duration;
 import java.time.Instant;

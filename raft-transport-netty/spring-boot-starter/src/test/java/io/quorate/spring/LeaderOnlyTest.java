@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.fixtures.Await;
+import io.quorate.spring.schedule.RecordedJob;
 import io.quorate.structures.Structures;
 import io.quorate.transport.netty.loopback.LoopbackPorts;
 import jakarta.annotation.PostConstruct;

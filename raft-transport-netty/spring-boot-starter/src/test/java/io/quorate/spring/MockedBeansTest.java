@@ -11,6 +11,7 @@ import io.quorate.RaftNode;
 import io.quorate.fixtures.Await;
 import io.quorate.model.RaftRole;
 import io.quorate.spring.Applications.Adder;
+import io.quorate.spring.schedule.RecordedJob;
 import io.quorate.structures.Structures;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;

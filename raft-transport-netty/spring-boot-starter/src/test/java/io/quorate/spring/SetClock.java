@@ -7,10 +7,10 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 
 /** A clock that shows the time that a test sets. */
-final class SetClock extends Clock {
-  static final Instant NOON = Instant.parse("2030-01-01T12:00:00Z");
+public final class SetClock extends Clock {
+  public static final Instant NOON = Instant.parse("2030-01-01T12:00:00Z");
 
-  volatile Instant now = NOON;
+  public volatile Instant now = NOON;
 
   @Override
   public Instant instant() {

@@ -5,6 +5,7 @@ import static io.quorate.spring.SetClock.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fixtures.Await;
+import io.quorate.spring.schedule.RecordedJob;
 import io.quorate.structures.Structures;
 import io.quorate.transport.netty.loopback.LoopbackPorts;
 import java.nio.file.Path;

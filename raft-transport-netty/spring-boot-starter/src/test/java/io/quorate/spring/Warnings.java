@@ -9,14 +9,14 @@ import java.util.List;
 import org.slf4j.LoggerFactory;
 
 /** Collects the warnings of one logger. */
-final class Warnings {
+public final class Warnings {
   private Warnings() {}
 
-  static List<String> during(Class<?> source, Runnable action) {
+  public static List<String> during(Class<?> source, Runnable action) {
     return during(source, Level.WARN, action);
   }
 
-  static List<String> during(Class<?> source, Level level, Runnable action) {
+  public static List<String> during(Class<?> source, Level level, Runnable action) {
     Logger logger = (Logger) LoggerFactory.getLogger(source);
     ListAppender<ILoggingEvent> lines = new ListAppender<>();
     lines.start();

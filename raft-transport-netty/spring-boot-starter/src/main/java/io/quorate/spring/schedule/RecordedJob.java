@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.spring;
+package io.quorate.spring.schedule;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.quorate.model.Internal;
+import io.quorate.spring.LeaderOnly;
 import io.quorate.structures.ReplicatedMap;
 import io.quorate.structures.Versioned;
 import java.time.Clock;
@@ -25,9 +27,10 @@ import org.slf4j.LoggerFactory;
  * because it waits for a busy scheduler, which the next leader cannot see. So a leader notes such a
  * run in the record again and again, and the next leader owes the run if the last note is recent.
  */
-final class RecordedJob {
+@Internal
+public final class RecordedJob {
   /** The map of the structures that has a {@link LastRun} for each job. */
-  static final String MAP = "quorate.scheduled";
+  public static final String MAP = "quorate.scheduled";
 
   private static final Logger LOG = LoggerFactory.getLogger(LeaderOnly.class);
   private static final Duration POLL = Duration.ofMillis(500);
@@ -42,7 +45,7 @@ final class RecordedJob {
   private static final Duration MAX_SKEW = Duration.ofHours(1);
 
   /** The place of the record of one job. */
-  interface Store {
+  public interface Store {
     Versioned<String> read();
 
     /** Returns whether the record was still the expected one. */
@@ -97,7 +100,8 @@ final class RecordedJob {
   private Instant retryAt = Instant.MIN;
   private volatile @Nullable Instant due;
 
-  RecordedJob(String name, Schedule schedule, Store store, BooleanSupplier leads, Clock clock) {
+  public RecordedJob(
+      String name, Schedule schedule, Store store, BooleanSupplier leads, Clock clock) {
     this.name = name;
     this.schedule = schedule;
     this.store = store;
@@ -108,7 +112,7 @@ final class RecordedJob {
   }
 
   /** Returns the time of the next poll. */
-  Instant nextPoll() {
+  public Instant nextPoll() {
     Instant now = clock.instant();
     Instant next = due;
     return next != null && next.isAfter(now) && next.isBefore(now.plus(POLL))
@@ -117,14 +121,14 @@ final class RecordedJob {
   }
 
   /** Returns the time until the next run. A server that has never led can only estimate it. */
-  Duration untilNextRun() {
+  public Duration untilNextRun() {
     LastRun last = known;
     Instant next = schedule.upcoming(last == null ? LastRun.none(born) : last, born, clock);
     return next == null ? Duration.ZERO : Duration.between(clock.instant(), next);
   }
 
   /** Runs the job on this thread if its start is due here. It throws what the job throws. */
-  void poll(Runnable job) {
+  public void poll(Runnable job) {
     if (!isBusy.compareAndSet(false, true)) {
       return; // A scheduler with a thread for each task polls during a run.
     }
@@ -148,7 +152,7 @@ final class RecordedJob {
    * Notes in the record that a cron run waits, if this server leads. One thread must call it
    * regularly, also while the scheduler is busy or has stopped. It throws what the store throws.
    */
-  void noteWaiting() {
+  public void noteWaiting() {
     Instant since = observeLeadership();
     Instant now = clock.instant();
     LastRun last = known;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.spring;
+package io.quorate.spring.schedule;
 
 import static io.quorate.spring.SetClock.NOON;
 import static java.time.Duration.ZERO;
@@ -12,6 +12,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.quorate.OutcomeUnknownException;
+import io.quorate.spring.LeaderOnly;
+import io.quorate.spring.SetClock;
+import io.quorate.spring.Warnings;
 import io.quorate.structures.Versioned;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.spring;
+package io.quorate.spring.schedule;
 
 import static java.util.Objects.requireNonNull;
 
+import io.quorate.model.Internal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
@@ -28,7 +29,8 @@ import org.springframework.scheduling.config.TriggerTask;
  * when the same task is scheduled again, and does not list it. So the bean's task is scheduled on
  * this scheduler, which runs nothing and returns a future that stands for the other task.
  */
-final class ScheduledTaskReplacement implements TaskScheduler {
+@Internal
+public final class ScheduledTaskReplacement implements TaskScheduler {
   private final ScheduledFuture<?> future;
 
   private ScheduledTaskReplacement(ScheduledFuture<?> future) {
@@ -41,7 +43,7 @@ final class ScheduledTaskReplacement implements TaskScheduler {
    * @param delay tells the time until the next run of the task
    * @param onCancel runs when somebody cancels the task, which may be before the registrar begins
    */
-  static void replace(
+  public static void replace(
       ScheduledTaskRegistrar registrar,
       Task task,
       TriggerTask replacement,

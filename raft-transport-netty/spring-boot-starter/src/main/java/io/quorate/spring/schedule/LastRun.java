@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.spring;
+package io.quorate.spring.schedule;
 
+import io.quorate.model.Internal;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
@@ -13,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param end equal to the start while the run goes on, and after it has crashed
  * @param id tells a server that a write with an unknown outcome was its own
  */
-record LastRun(
+@Internal
+public record LastRun(
     Instant start, Instant end, String id, @Nullable Waiting waiting) {
   private static final String NO_RUN = "-";
   private static final String WAITS = "waits";
@@ -23,7 +25,7 @@ record LastRun(
    *
    * @param notedAt time at which a leader has last confirmed that
    */
-  record Waiting(Instant due, Instant notedAt) {}
+  public record Waiting(Instant due, Instant notedAt) {}
 
   LastRun(Instant start, Instant end, String id) {
     this(start, end, id, null);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.spring;
+package io.quorate.spring.schedule;
 
+import io.quorate.model.Internal;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,7 +15,8 @@ import org.springframework.scheduling.config.Task;
 import org.springframework.scheduling.support.SimpleTriggerContext;
 
 /** The rule that tells from the last run in the cluster when the next run of a job is due. */
-sealed interface Schedule {
+@Internal
+public sealed interface Schedule {
   /** Shorter periods are not recorded, because the loss of one run matters little for them. */
   Duration SHORTEST = Duration.ofMinutes(1);
 

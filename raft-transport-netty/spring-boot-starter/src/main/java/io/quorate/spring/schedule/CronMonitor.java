@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.spring;
+package io.quorate.spring.schedule;
 
+import io.quorate.model.Internal;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -13,7 +14,8 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
  * post-processor so that Spring destroys it last: a server also leads while its shutdown waits for
  * a long job.
  */
-final class CronMonitor implements BeanPostProcessor, AutoCloseable {
+@Internal
+public final class CronMonitor implements BeanPostProcessor, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CronMonitor.class);
   private static final long PERIOD_MILLIS = 500;
 
@@ -26,7 +28,7 @@ final class CronMonitor implements BeanPostProcessor, AutoCloseable {
       });
 
   /** Runs this look regularly, until the application has closed. */
-  void add(Runnable look) {
+  public void add(Runnable look) {
     var unused = timer.scheduleWithFixedDelay(
         () -> run(look), PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
   }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.spring;
+package io.quorate.spring.schedule;
 
+import io.quorate.spring.LeaderOnly;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
