@@ -5,6 +5,10 @@ import static java.util.Objects.requireNonNull;
 
 import io.quorate.OutcomeUnknownException;
 import io.quorate.RaftException;
+import io.quorate.structures.lease.Acquisition;
+import io.quorate.structures.lease.Lease;
+import io.quorate.structures.session.Request;
+import io.quorate.structures.session.Session;
 import io.quorate.structures.state.Bounds;
 import io.quorate.structures.state.LockName;
 import io.quorate.structures.state.Question;
@@ -29,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  *   lock.unlock();
  * }
  * }</pre>
+ *
+ * <p>Guide: <a href="{@docRoot}/../use/locks.html">docs/use/locks.md</a>.
  *
  * <p>The holder is a thread. Its process renews the {@linkplain Structures.Builder#lease lease} in
  * the background. The lock is lost if the process is paused or cut off for about a lease, if the
@@ -242,7 +248,7 @@ public final class FencedLock implements Lock {
   public long getFence() {
     Hold hold = ownHold();
     requireHeld(hold);
-    return hold.lease.fence;
+    return hold.lease.fence();
   }
 
   /**
@@ -329,7 +335,7 @@ public final class FencedLock implements Lock {
     }
     requireHeld(hold);
     hold.count = Math.incrementExact(hold.count);
-    return hold.lease.fence;
+    return hold.lease.fence();
   }
 
   private Acquisition request(long waitNanos) {
@@ -353,7 +359,7 @@ public final class FencedLock implements Lock {
       lost.outer = null;
       hold.outer = lost;
     }
-    return hold.lease.fence;
+    return hold.lease.fence();
   }
 
   private Hold ownHold() {

@@ -3,6 +3,9 @@ package io.quorate.structures;
 
 import static java.util.Objects.requireNonNull;
 
+import io.quorate.structures.lease.Acquisition;
+import io.quorate.structures.listener.QueryListener;
+import io.quorate.structures.session.Session;
 import io.quorate.structures.state.Bounds;
 import io.quorate.structures.state.LockName;
 import io.quorate.structures.state.Question;
@@ -19,6 +22,8 @@ import java.util.function.Consumer;
  *   return job::stop;
  * });
  * }</pre>
+ *
+ * <p>Guide: <a href="{@docRoot}/../use/locks.html">docs/use/locks.md</a>.
  *
  * <p>Candidates lead in the order of their arrival. The leader has nothing to do with the leader of
  * the Raft group, and stays when that changes. It has a lease and a fencing token like the holder

@@ -11,6 +11,15 @@ import io.quorate.RaftServer;
 import io.quorate.concurrent.Waits;
 import io.quorate.model.Internal;
 import io.quorate.model.RaftRole;
+import io.quorate.structures.lease.Acquisition;
+import io.quorate.structures.lease.LeaseExpirer;
+import io.quorate.structures.listener.ConnectionMonitor;
+import io.quorate.structures.request.Failures;
+import io.quorate.structures.request.NodeGroup;
+import io.quorate.structures.request.ThreadScheduler;
+import io.quorate.structures.request.WriteTerms;
+import io.quorate.structures.session.Request;
+import io.quorate.structures.session.Session;
 import io.quorate.structures.state.Bounds;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.Formats;
@@ -64,10 +73,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Futures complete on a thread of the node or the client, which their stages must not block. A
  * blocking method throws an {@link IllegalStateException} there, and has no effect. Callbacks may
  * block: listeners share 16 threads, and each service and each news of a loss gets its own. Up to
- * 1,000 listeners that wait for a lock or a leadership do not count among the 16. If no thread can
- * start, callbacks wait for three reserved threads: one for listeners, one for services and grants,
- * and one only for losses, which also stops the services of deposed leaders. The log says when that
- * happens.
+ * 1,000 listeners that wait for a lock, a leadership, a lease, a watch or {@code whenReady} do not
+ * count among the 16. If no thread can start, callbacks wait for three reserved threads: one for
+ * listeners, one for services and grants, and one only for losses, which also stops the services of
+ * deposed leaders. The log says when that happens.
  *
  * <p>A blocking method runs no other task on the calling thread, also in a
  * {@link java.util.concurrent.ForkJoinPool}. Nor do {@code join} and {@code get} of the futures.
@@ -76,6 +85,7 @@ public final class Structures implements AutoCloseable {
   static final Duration DEFAULT_LEASE = Duration.ofSeconds(15);
 
   private final Session session;
+  private final ConnectionMonitor connection;
   private final @Nullable RaftNode<?, ?> node;
 
   /** Each instance is a holder of its own, even on one thread. */
@@ -85,6 +95,7 @@ public final class Structures implements AutoCloseable {
 
   Structures(Session session, @Nullable RaftNode<?, ?> node) {
     this.session = session;
+    this.connection = new ConnectionMonitor(session, session.keeper().length());
     this.node = node;
   }
 
@@ -148,8 +159,13 @@ public final class Structures implements AutoCloseable {
    */
   public ProcessLease processLease() throws InterruptedException {
     session.requireMayBlock();
-    CompletableFuture<ProcessLease> lease = session.processLeases().get();
-    boolean unused = Waits.await(lease, Long.MAX_VALUE);
+    CompletableFuture<ProcessLease> lease = session.processLeases().get(ProcessLease::new);
+    session.scheduler().beginWait();
+    try {
+      boolean unused = Waits.await(lease, Long.MAX_VALUE);
+    } finally {
+      session.scheduler().endWait();
+    }
     return Request.join(lease);
   }
 
@@ -169,6 +185,30 @@ public final class Structures implements AutoCloseable {
   }
 
   /**
+   * Tells a listener when this process loses its contact with a quorum, so that its view of the
+   * cluster may be stale, and when the contact is back. The first call tells the present state.
+   * This method does not wait for the cluster, and works on a server too.
+   *
+   * <p>While there is such a listener, the process makes one linearizable read in each quarter of
+   * its lease, and at least every 5 s. It is {@link ConnectionState#DISCONNECTED} when such a read
+   * has not succeeded within the same time. With the default lease, an outage is therefore reported
+   * after about 4 to 8 s, and a quick change of leader is not reported.
+   *
+   * <p>The state says nothing about locks and leases, which have their own {@code whenLost}. After
+   * an outage, other listeners catch up by themselves, which may be shortly before or after the
+   * call with {@link ConnectionState#CONNECTED}.
+   *
+   * <p>The calls of a listener alternate between the two states, never overlap, and may block. They
+   * do not wait for other listeners. A slow listener hears of several outages as one. A long pause
+   * of this process counts as an outage, and {@link #close} causes no call.
+   *
+   * @throws LimitExceededException if these structures have too many listeners
+   */
+  public Subscription addConnectionListener(Consumer<ConnectionState> listener) {
+    return connection.add(requireNonNull(listener, "listener"));
+  }
+
+  /**
    * Returns the node of the group, for its health, metrics, backups and membership changes.
    *
    * @throws IllegalStateException if these are {@link RemoteStructures}
@@ -184,12 +224,13 @@ public final class Structures implements AutoCloseable {
    * Closes the structures, and then their node or client. Call this method before you close the
    * {@link RaftServer}, or the locks stay until their leases expire.
    *
-   * <p>It refuses new locks, ends all waits for locks, all listeners and the {@link ProcessLease},
-   * stops the services of leaders, and releases the locks of the calling thread, which loses them
-   * and is told so first. Other holders and the services get ten seconds, in which their renewals,
-   * requests and {@code unlock} work. A holder that remains is told of its loss, and a service is
-   * interrupted. It may still run, so its lock passes on only when its lease has run out, as after
-   * a crash. The same holds for each {@link LockHandle}, for which it does not wait.
+   * <p>It refuses new locks, ends all waits for locks, all listeners, all registrations and the
+   * {@link ProcessLease}, stops the services of leaders, and releases the locks of the calling
+   * thread, which loses them and is told so first. Other holders and the services get ten seconds,
+   * in which their renewals, requests and {@code unlock} work. A holder that remains is told of its
+   * loss, and a service is interrupted. It may still run, so its lock passes on only when its lease
+   * has run out, as after a crash. The same holds for each {@link LockHandle}, for which it does
+   * not wait.
    *
    * <p>It then waits up to three seconds for the stages of {@link FencedLock#whenLost}, and three
    * for the releases, so it takes at most 16 s plus the time to close the node or the client. An

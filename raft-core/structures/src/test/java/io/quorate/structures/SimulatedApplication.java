@@ -2,6 +2,8 @@
 package io.quorate.structures;
 
 import io.quorate.client.HeldLock;
+import io.quorate.structures.lease.Acquisition;
+import io.quorate.structures.lease.Lease;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.LockName;
 import io.quorate.structures.state.Question;
@@ -37,6 +39,9 @@ final class SimulatedApplication {
 
   /** The keys of all ephemeral entries that this process has tried to write. */
   final List<String> registered = new ArrayList<>();
+
+  /** The newest value of each registration by its key, or null after its close. */
+  final Map<String, String> announced = new TreeMap<>();
 
   /** The services that have started and not stopped. */
   int services;
@@ -77,6 +82,7 @@ final class SimulatedApplication {
     later(2, this::writeWithTtl);
     later(0.5, this::register);
     later(0.5, this::transact);
+    later(0.5, this::announce);
     later(0.5, () -> List.of("device0", "device1").forEach(this::keepHandle));
   }
 
@@ -102,7 +108,7 @@ final class SimulatedApplication {
     return acquisition.result.thenApply(granted -> {
       Lease lease = granted.orElseThrow();
       oracle.holds(home, lease.lock, () -> home.session.keeper().isHeld(lease));
-      oracle.granted(lease.lock, lease.fence, lease.id);
+      oracle.granted(lease.lock, lease.fence(), lease.id);
       return lease;
     });
   }
@@ -210,7 +216,7 @@ final class SimulatedApplication {
     registered.add(key);
     return home.session
         .processLeases()
-        .get()
+        .get(ProcessLease::new)
         .thenCompose(lease -> home.structures
             .map(SERVICES)
             .withOwner(lease)
@@ -228,6 +234,31 @@ final class SimulatedApplication {
       } else {
         later(0.5, this::register);
       }
+    });
+  }
+
+  private void announce() {
+    String key = "announced" + random.nextLong();
+    registered.add(key);
+    announced.put(key, "first");
+    changeLater(key, home.structures.map(SERVICES).register(key, "first"));
+  }
+
+  private void changeLater(String key, Registration<String> registration) {
+    later(1, () -> {
+      int action = random.nextInt(8);
+      if (action == 0) {
+        registration.close();
+        announced.put(key, null);
+        announce();
+        return;
+      } else if (action < 3) {
+        anyProcess.get().map(SERVICES).deleteAsync(key);
+      } else {
+        announced.put(key, "v" + random.nextLong());
+        registration.update(announced.get(key));
+      }
+      changeLater(key, registration);
     });
   }
 
