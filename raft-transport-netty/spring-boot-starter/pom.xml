@@ -20,6 +20,7 @@
     <forkCount>1</forkCount>
     <!-- The profiles below add the tests on Boot 4. -->
     <boot-4.phase>none</boot-4.phase>
+    <shedlock.version>7.9.0</shedlock.version>
   </properties>
 
   <dependencyManagement>
@@ -113,6 +114,12 @@
       <version>${spring-boot-4.version}</version>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>net.javacrumbs.shedlock</groupId>
+      <artifactId>shedlock-core</artifactId>
+      <version>${shedlock.version}</version>
+      <scope>provided</scope>
+    </dependency>
     <dependency> <!-- The compiler warns about Spring's annotations without it. -->
       <groupId>com.google.code.findbugs</groupId>
       <artifactId>jsr305</artifactId>
@@ -138,6 +145,18 @@
     <dependency>
       <groupId>org.mockito</groupId>
       <artifactId>mockito-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>net.javacrumbs.shedlock</groupId>
+      <artifactId>shedlock-spring</artifactId>
+      <version>${shedlock.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency> <!-- Later releases of ShedLock do not publish their test kit. -->
+      <groupId>net.javacrumbs.shedlock</groupId>
+      <artifactId>shedlock-test-support</artifactId>
+      <version>6.6.1</version>
       <scope>test</scope>
     </dependency>
     <!-- Applications keep the collections of these two libraries in their states. -->

@@ -2,17 +2,18 @@
 package io.quorate.spring;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import io.quorate.Health;
 import io.quorate.RaftServer;
 import io.quorate.micrometer.RaftMeters;
-import io.quorate.model.Finding;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import io.quorate.structures.Structures;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Lazy;
 
 /**
  * The health indicator and the meters. Boot 4 has moved the classes for health, so each line of
@@ -23,38 +24,32 @@ final class ActuatorConfiguration {
 
   private ActuatorConfiguration() {}
 
-  private static String status(Health health) {
-    if (!health.live()) {
-      return "DOWN";
+  private static Supplier<HealthReport> reports(
+      Optional<RaftServer> server,
+      ObjectProvider<Structures> structures,
+      StarterSettings settings) {
+    if (settings.isClient()) {
+      return HealthReport.ofClient(structures.getObject(), settings);
     }
-    return health.ready() ? "UP" : "OUT_OF_SERVICE";
-  }
-
-  private static Map<String, Object> details(
-      RaftServer server, Health health, StarterSettings settings) {
-    Map<String, Object> details = new LinkedHashMap<>();
-    details.put("id", server.id().value());
-    if (settings.runsForDevelopment()) {
-      details.put("development", Servers.DEVELOPMENT_RISK);
-    }
-    if (!health.ready()) {
-      details.put("waitsFor", health.waitsFor());
-    }
-    details.put("findings", health.findings().stream().map(Finding::toString).toList());
-    return details;
+    RaftServer own = server.orElseThrow(ClientMode::mismatch);
+    return () -> HealthReport.ofServer(own, settings);
   }
 
   @ConditionalOnClass(name = "org.springframework.boot.actuate.health.HealthIndicator")
   @Conditional(IfHealthIsOn.class)
   static final class Boot3Health {
     @Bean(INDICATOR)
+    @Lazy(false)
     @ConditionalOnMissingBean(name = INDICATOR)
     org.springframework.boot.actuate.health.HealthIndicator indicator(
-        RaftServer server, StarterSettings settings) {
+        Optional<RaftServer> server,
+        ObjectProvider<Structures> structures,
+        StarterSettings settings) {
+      Supplier<HealthReport> reports = reports(server, structures, settings);
       return () -> {
-        Health health = server.health();
-        return org.springframework.boot.actuate.health.Health.status(status(health))
-            .withDetails(details(server, health, settings))
+        HealthReport report = reports.get();
+        return org.springframework.boot.actuate.health.Health.status(report.status())
+            .withDetails(report.details())
             .build();
       };
     }
@@ -64,18 +59,24 @@ final class ActuatorConfiguration {
   @Conditional(IfHealthIsOn.class)
   static final class Boot4Health {
     @Bean(INDICATOR)
+    @Lazy(false)
     @ConditionalOnMissingBean(name = INDICATOR)
-    HealthIndicator indicator(RaftServer server, StarterSettings settings) {
+    HealthIndicator indicator(
+        Optional<RaftServer> server,
+        ObjectProvider<Structures> structures,
+        StarterSettings settings) {
+      Supplier<HealthReport> reports = reports(server, structures, settings);
       return () -> {
-        Health health = server.health();
-        return org.springframework.boot.health.contributor.Health.status(status(health))
-            .withDetails(details(server, health, settings))
+        HealthReport report = reports.get();
+        return org.springframework.boot.health.contributor.Health.status(report.status())
+            .withDetails(report.details())
             .build();
       };
     }
   }
 
   @ConditionalOnClass(MeterRegistry.class)
+  @Conditional(ClientMode.Off.class)
   static final class Meters {
     @Bean
     @ConditionalOnMissingBean

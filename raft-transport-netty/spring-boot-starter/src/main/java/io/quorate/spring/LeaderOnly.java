@@ -17,7 +17,9 @@ import java.lang.annotation.Target;
  * }</pre>
  *
  * <p>The leader is that of the application's node. If the application has no node or several, it is
- * that of the group of the structures.
+ * that of the group of the structures. With {@code quorate.client.servers}, the instances with the
+ * same {@code spring.application.name} elect their own leader, and the rules for servers below hold
+ * for these instances.
  *
  * <p>If the period of a {@code @Scheduled} method is a minute or more, the leader records each
  * start in the structures first, under the names of the bean and the method. The cluster then has
@@ -46,7 +48,8 @@ import java.lang.annotation.Target;
  * its next time.
  *
  * <p>The map {@code quorate.scheduled} has the records, under the names of the bean and the method.
- * A job with another name is a new job.
+ * A job with another name is a new job. Clients use the map and the election
+ * {@code quorate.scheduled.NAME}, with the name of their application.
  *
  * <p>The leader logs each cron run that it leaves out: with a warning if it is too late, and at the
  * level INFO if its time has passed while an earlier run of the job waited or ran.

@@ -13,8 +13,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.aopalliance.intercept.MethodInterceptor;
+import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.aop.framework.AopProxyUtils;
@@ -46,8 +48,8 @@ final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
   private final ConfigurableListableBeanFactory beans;
   private final CreatedBeans created;
 
-  /** The node starts long after the post-processors. */
-  private final Supplier<RaftNode<?, ?>> node;
+  /** The node and the structures start long after the post-processors. */
+  private final Supplier<BooleanSupplier> leadership;
 
   private final Set<String> seen = ConcurrentHashMap.newKeySet();
 
@@ -59,7 +61,7 @@ final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
   LeaderOnlyPostProcessor(ConfigurableListableBeanFactory beans, CreatedBeans created) {
     this.beans = beans;
     this.created = created;
-    node = SingletonSupplier.of(() -> findNode(beans));
+    leadership = SingletonSupplier.of(() -> findLeadership(beans));
     MethodInterceptor skip = call -> {
       boolean isRecorded = IS_RECORDED.get() != null;
       IS_RECORDED.remove(); // The methods that the job calls are guarded again.
@@ -73,8 +75,11 @@ final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
   }
 
   boolean leads() {
-    RaftNode<?, ?> found = node.get();
-    RaftStatus status = found == null ? null : found.status(); // A mock has neither.
+    return leadership.get().getAsBoolean();
+  }
+
+  private static boolean isLeader(@Nullable RaftNode<?, ?> node) {
+    RaftStatus status = node == null ? null : node.status(); // A mock has neither.
     return status != null && status.role() == RaftRole.LEADER && status.stopReason() == null;
   }
 
@@ -101,7 +106,18 @@ final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
     return found.contains("") ? List.of() : found;
   }
 
-  private static RaftNode<?, ?> findNode(BeanFactory beans) {
+  private static BooleanSupplier findLeadership(BeanFactory beans) {
+    JobElection election = beans.getBeanProvider(JobElection.class).getIfAvailable();
+    if (election != null) {
+      return election.join(beans.getBean(Structures.class));
+    }
+    RaftNode<?, ?> node = findNode(beans);
+    return node == null
+        ? () -> isLeader(findNode(beans))
+        : () -> isLeader(node); // A mock may get one later.
+  }
+
+  private static @Nullable RaftNode<?, ?> findNode(BeanFactory beans) {
     RaftNode<?, ?> own = beans.getBeanProvider(RaftNode.class).getIfUnique();
     if (own != null) {
       return own;
@@ -112,7 +128,13 @@ final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
           "@LeaderOnly needs one node whose leader counts.",
           "Enable the structures, define a StateMachine bean, or make one RaftNode bean @Primary.");
     }
-    return structures.node();
+    try {
+      return structures.node();
+    } catch (IllegalStateException remote) {
+      throw new SetupException(
+          "@LeaderOnly needs a leader, but " + remote.getMessage() + ".",
+          "Set " + ClientMode.SERVERS + ", so that the instances elect one.");
+    }
   }
 
   @Override
@@ -127,9 +149,18 @@ final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
             "Let no BeanPostProcessor depend on this bean, or move the methods to another one.");
       }
     }
-    if (isUsed) {
-      var unused = node.get(); // Without a node, the start fails instead of each call.
+    if (isUsed || isClientWithLazyUser()) {
+      var unused = leadership.get(); // After a mistake, the start fails instead of each call.
     }
+  }
+
+  /** A client that campaigned only at the first call of a lazy bean would skip that call. */
+  private boolean isClientWithLazyUser() {
+    return beans.getBeanProvider(JobElection.class).getIfAvailable() != null
+        && Arrays.stream(beans.getBeanNamesForType(Object.class, true, false))
+            .filter(name -> !beans.containsSingleton(name))
+            .map(name -> beans.getType(name, false))
+            .anyMatch(type -> type != null && !guarded(type).isEmpty());
   }
 
   @Override
@@ -167,7 +198,7 @@ final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
     return proxy;
   }
 
-  private static List<Method> guarded(Class<?> type) {
+  static List<Method> guarded(Class<?> type) {
     List<Method> methods = new ArrayList<>();
     if (AnnotationUtils.isCandidateClass(type, LeaderOnly.class)) {
       ReflectionUtils.doWithMethods(

@@ -109,7 +109,10 @@ final class LeaderSchedules
   /** Returns null without the structures, and if a mock stands for them. */
   private @Nullable ReplicatedMap<String> records() {
     Structures structures = context.getBeanProvider(Structures.class).getIfUnique();
-    return structures == null ? null : structures.map(RecordedJob.MAP);
+    JobElection election = context.getBeanProvider(JobElection.class).getIfAvailable();
+    return structures == null
+        ? null
+        : structures.map(election == null ? RecordedJob.MAP : election.name());
   }
 
   /** Returns "bean.method". Beans that share a method have equally many tasks, in their order. */

@@ -31,6 +31,12 @@ final class NodeRegistrar implements BeanDefinitionRegistryPostProcessor {
     if (machines.isEmpty() || !namesOf(beans, RaftNode.class).isEmpty()) {
       return;
     }
+    if (!namesOf(beans, JobElection.class).isEmpty()) {
+      throw SetupException.contradiction(
+          ClientMode.SERVERS,
+          "the StateMachine bean " + machines.get(0),
+          "a client runs no server");
+    }
     if (machines.size() > 1) {
       throw new SetupException(
           "There are several StateMachine beans: " + machines + ".",

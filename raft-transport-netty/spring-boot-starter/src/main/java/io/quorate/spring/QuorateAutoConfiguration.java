@@ -5,6 +5,8 @@ import io.quorate.RaftServer;
 import io.quorate.spring.schedule.CronMonitor;
 import io.quorate.structures.Structures;
 import java.io.IOException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.AbstractBeanFactory;
@@ -17,6 +19,7 @@ import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
@@ -26,7 +29,8 @@ import org.springframework.web.servlet.HandlerMapping;
 /**
  * The beans of the starter: a {@link RaftServer}, the {@link Structures}, and a
  * {@link io.quorate.RaftNode} if the application has a {@link io.quorate.StateMachine} bean. A bean
- * of the application replaces each of them.
+ * of the application replaces each of them. With {@code quorate.client.servers}, the application is
+ * a client of other servers, and gets only the structures.
  *
  * <p>They start with the beans, also under lazy initialization, because other servers need their
  * votes. Spring closes them after the web server has drained, after the beans that use them, and
@@ -38,6 +42,7 @@ import org.springframework.web.servlet.HandlerMapping;
   ActuatorConfiguration.Boot3Health.class,
   ActuatorConfiguration.Boot4Health.class,
   ActuatorConfiguration.Meters.class,
+  ShedLockConfiguration.class,
   QuorateAutoConfiguration.WebMvc.class
 })
 public final class QuorateAutoConfiguration {
@@ -46,6 +51,8 @@ public final class QuorateAutoConfiguration {
 
   /** The group of the {@link Structures}. */
   public static final long STRUCTURES_GROUP = 1;
+
+  private static final Logger LOG = LoggerFactory.getLogger(QuorateAutoConfiguration.class);
 
   QuorateAutoConfiguration() {}
 
@@ -101,9 +108,13 @@ public final class QuorateAutoConfiguration {
   @Bean
   @Lazy(false)
   @ConditionalOnMissingBean
+  @Conditional(ClientMode.Off.class)
   RaftServer raftServer(
       StarterSettings settings, TemporaryDirectory temporary, ObjectProvider<SslBundles> bundles)
       throws IOException {
+    if (settings.isClient()) {
+      throw ClientMode.mismatch();
+    }
     if (settings.isTrainingRun) {
       return Servers.forTraining(settings);
     }
@@ -116,15 +127,43 @@ public final class QuorateAutoConfiguration {
   @Lazy(false)
   @ConditionalOnMissingBean
   @IfOn(StarterSettings.STRUCTURES)
+  @Conditional(ClientMode.Off.class)
   Structures quorateStructures(RaftServer server, StarterSettings settings) throws IOException {
     Structures.Builder structures = Structures.builder();
     settings.lease.ifPresent(structures::lease);
+    if (settings.allowsClients) {
+      structures.clients();
+      if (!settings.demandsTls()) {
+        LOG.warn(
+            "{} is true, and the properties allow connections WITHOUT TLS. Everybody who reaches the port can read, change and administer the structures. Demand certificates with {} or {}.",
+            StarterSettings.CLIENTS,
+            StarterSettings.BUNDLE,
+            StarterSettings.TLS);
+      }
+    }
     return structures.start(server, STRUCTURES_GROUP);
+  }
+
+  @Bean
+  @Lazy(false)
+  @ConditionalOnMissingBean
+  @Conditional(ClientMode.On.class)
+  Structures quorateRemoteStructures(
+      StarterSettings settings, TemporaryDirectory temporary, ObjectProvider<SslBundles> bundles)
+      throws IOException {
+    return ClientMode.connect(settings, temporary, bundles::getObject);
+  }
+
+  @Bean
+  @Conditional(ClientMode.On.class)
+  JobElection quorateJobElection(Environment environment) {
+    return new JobElection(environment);
   }
 
   @Bean
   @ConditionalOnMissingBean(ApplicationAvailability.class)
   @IfOn(StarterSettings.PROBES)
+  @Conditional(ClientMode.Off.class)
   ServerAvailability applicationAvailability(RaftServer server) {
     return new ServerAvailability(server);
   }

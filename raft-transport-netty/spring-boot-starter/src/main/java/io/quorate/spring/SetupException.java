@@ -17,6 +17,11 @@ final class SetupException extends RuntimeException {
     this.advice = advice;
   }
 
+  static SetupException contradiction(String one, String other, String reason) {
+    return new SetupException(
+        one + " contradicts " + other + ", because " + reason + ".", "Remove one or the other.");
+  }
+
   /** Lets Spring Boot print the problem and the advice instead of a stack trace. */
   static final class Analyzer extends AbstractFailureAnalyzer<SetupException> {
     @Override

@@ -33,6 +33,10 @@ final class StarterSettings {
   static final String KEEP_KEYS = "quorate.keys.keep";
   static final String MAX_KEYS = "quorate.keys.max";
   static final String BUNDLE = "quorate.ssl.bundle";
+  static final String CLIENTS = "quorate.structures.clients";
+  static final String SHEDLOCK = "quorate.shedlock.enabled";
+  static final String CLUSTER = "quorate.cluster";
+  static final String TLS = "quorate.transport.tls";
 
   /** The spellings that Spring accepts for a boolean. */
   private static final List<String> ON = List.of("true", "on", "yes", "1");
@@ -40,7 +44,7 @@ final class StarterSettings {
   private static final List<String> OFF = List.of("false", "off", "no", "0");
 
   static final List<String> REQUIRED =
-      List.of("quorate.id", "quorate.cluster", "quorate.seeds", "quorate.data-directory");
+      List.of("quorate.id", CLUSTER, "quorate.seeds", "quorate.data-directory");
 
   /** The settings that describe a server of a cluster. All others only tune it. */
   private static final List<String> OF_A_CLUSTER = Stream.concat(
@@ -52,7 +56,7 @@ final class StarterSettings {
   /** The settings that name what an SSL bundle contains. */
   private static final List<String> TLS_FILES = Stream.of(
           "", ".certificate", ".key", ".authorities", ".key-store", ".trust-store", ".password")
-      .map("quorate.transport.tls"::concat)
+      .map(TLS::concat)
       .toList();
 
   /** The variables with which the command line finds its certificates. */
@@ -65,6 +69,10 @@ final class StarterSettings {
   final Optional<Duration> keepKeys;
   final Optional<Integer> maxKeys;
   final Optional<String> bundle;
+  final boolean allowsClients;
+
+  /** The addresses of the servers, if this application is their client. */
+  final List<String> servers;
 
   /** Limits the waits for locks before a shutdown waits for the executors. */
   final Consumer<Structures> waitLimit;
@@ -73,7 +81,7 @@ final class StarterSettings {
   final boolean isTrainingRun = DefaultLifecycleProcessor.ON_REFRESH_VALUE.equalsIgnoreCase(
       SpringProperties.getProperty(DefaultLifecycleProcessor.EXIT_PROPERTY_NAME));
 
-  /** The settings of the server. */
+  /** The settings of the server or the client. */
   private final GivenProperties given;
 
   private final boolean allowsDevelopment;
@@ -88,10 +96,15 @@ final class StarterSettings {
         isTrainingRun
             ? environment::resolvePlaceholders
             : environment::resolveRequiredPlaceholders);
-    Stream.of(REQUIRED, TLS_FILES, List.of(DEVELOPMENT, BUNDLE))
+    Stream.of(REQUIRED, TLS_FILES, List.of(DEVELOPMENT, BUNDLE, ClientMode.SERVERS))
         .flatMap(List::stream)
         .forEach(name -> requireListed(environment, name));
-    List.of(ENABLED, STRUCTURES, PROBES).forEach(name -> takeSwitch(environment, name));
+    List.of(ENABLED, STRUCTURES, PROBES).forEach(name -> takeSwitch(name, isOn(environment, name)));
+    takeSwitch(SHEDLOCK, isTurnedOn(environment, SHEDLOCK));
+    allowsClients = given.take(CLIENTS, StarterSettings::truth).orElse(false);
+    servers = given
+        .take(ClientMode.SERVERS, text -> List.of(text.split("\\s*,\\s*", -1)))
+        .orElse(List.of());
     allowsDevelopment =
         given.take(DEVELOPMENT, StarterSettings::truth).orElseGet(() -> !isInCloud(environment));
     lease = given.take(LEASE, Parse::duration);
@@ -101,15 +114,37 @@ final class StarterSettings {
     maxKeys = given.take(MAX_KEYS, Integer::valueOf);
     boolean namesBundle = given.has(BUNDLE);
     bundle = given.take(BUNDLE, text -> text);
-    if (namesBundle && bundle.isEmpty() && !given.hasAnyBelow("quorate.transport.tls")) {
+    if (namesBundle && bundle.isEmpty() && !given.hasAnyBelow(TLS)) {
       LOG.warn("{} is empty, so Quorate runs WITHOUT TLS.", BUNDLE);
     }
-    if (bundle.isPresent() || given.hasAnyBelow("quorate.transport.tls")) {
+    if (bundle.isPresent() || given.hasAnyBelow(TLS)) {
       // Without TLS they stay a mistake, because their author may believe that they turn it on.
       TLS_OF_COMMAND_LINE.forEach(name -> given.take(name, text -> text));
     }
     if (maxKeys.isPresent() && keepKeys.isEmpty()) {
       throw new SetupException(MAX_KEYS + " has no effect alone.", "Set " + KEEP_KEYS + " too.");
+    }
+    if (!isOn(environment, STRUCTURES) && (isClient() || allowsClients)) {
+      throw SetupException.contradiction(
+          isClient() ? ClientMode.SERVERS : CLIENTS + "=true",
+          STRUCTURES + "=false",
+          "clients use the structures");
+    }
+    if (isClient()) {
+      requireNoServer();
+    }
+  }
+
+  /** Settings that only tune a server may stay, because profiles share them. */
+  private void requireNoServer() {
+    List<String> ofServer = Stream.concat(
+            OF_A_CLUSTER.stream()
+                .filter(name -> given.has(name) && !name.equals(CLUSTER) && !name.equals(TLS)),
+            allowsClients ? Stream.of(CLIENTS + "=true") : Stream.empty())
+        .toList();
+    if (!ofServer.isEmpty()) {
+      throw SetupException.contradiction(
+          ClientMode.SERVERS, String.join(", ", ofServer), "a client runs no server");
     }
   }
 
@@ -123,8 +158,7 @@ final class StarterSettings {
   }
 
   /** Checks a property that a condition reads, which accepts fewer spellings of its name. */
-  private void takeSwitch(Environment environment, String name) {
-    boolean isOn = isOn(environment, name);
+  private void takeSwitch(String name, boolean isOn) {
     if (given.take(name, StarterSettings::truth).orElse(isOn) != isOn) {
       throw new SetupException(
           "This spelling of " + name + " has no effect.", "Write " + name + "=" + !isOn + ".");
@@ -141,13 +175,40 @@ final class StarterSettings {
         .orElse(true);
   }
 
+  /** Returns whether a property that is off by default is on. */
+  static boolean isTurnedOn(Environment environment, String name) {
+    return ON.contains(environment.getProperty(name, "").strip().toLowerCase(Locale.ROOT));
+  }
+
+  boolean isClient() {
+    return !servers.isEmpty();
+  }
+
+  /** Returns the name of the cluster of a client. */
+  String cluster() {
+    return given
+        .text(CLUSTER)
+        .orElseThrow(() -> new SetupException(
+            ClientMode.SERVERS + " needs the name of the cluster.",
+            "Set " + CLUSTER + " as on the servers."));
+  }
+
+  /** Returns whether the properties admit only connections with a certificate. */
+  boolean demandsTls() {
+    return (bundle.isPresent() || given.hasAnyBelow(TLS)) && !isSet(TLS + ".allow-plain");
+  }
+
   boolean setsTimers() {
     return given.has("quorate.election-timeout") || given.has("quorate.heartbeat-interval");
   }
 
   boolean usesOpenSsl() {
+    return isSet(TLS + ".open-ssl");
+  }
+
+  private boolean isSet(String name) {
     return given
-        .text("quorate.transport.tls.open-ssl")
+        .text(name)
         .filter(text -> !OFF.contains(text.toLowerCase(Locale.ROOT)))
         .isPresent();
   }
@@ -167,7 +228,7 @@ final class StarterSettings {
 
   /** Returns whether no property describes a server, so that one for development may run. */
   boolean isDevelopment() {
-    return allowsDevelopment && !describesServer();
+    return allowsDevelopment && !isClient() && !describesServer();
   }
 
   private boolean describesServer() {
@@ -176,11 +237,6 @@ final class StarterSettings {
 
   /** Returns the settings of the server together with further ones. */
   RaftProperties ofServer(Map<String, String> further) {
-    for (String name : TLS_FILES) {
-      if (bundle.isPresent() && given.has(name)) {
-        throw new SetupException(BUNDLE + " and " + name + " are both set.", "Remove one of them.");
-      }
-    }
     RaftProperties properties = parse(further); // A mistyped name explains a missing one.
     List<String> missing = REQUIRED.stream().filter(name -> !given.has(name)).toList();
     if (missing.isEmpty() || isDevelopment()) {
@@ -194,7 +250,11 @@ final class StarterSettings {
                 + Stream.concat(given.rest().keySet().stream(), bundle.map(any -> BUNDLE).stream())
                     .toList()
                 + ".",
-        "Set " + String.join(", ", missing) + ".");
+        "Set " + String.join(", ", missing) + "."
+            + (given.has("quorate.seeds")
+                ? ""
+                : " For a client of other servers, set " + ClientMode.SERVERS + " and " + CLUSTER
+                    + " instead."));
   }
 
   private static boolean isInCloud(Environment environment) {
@@ -223,7 +283,13 @@ final class StarterSettings {
     return ON.contains(word);
   }
 
-  private RaftProperties parse(Map<String, String> further) {
+  /** Returns the settings of the library together with further ones. They may be incomplete. */
+  RaftProperties parse(Map<String, String> further) {
+    for (String name : TLS_FILES) {
+      if (bundle.isPresent() && given.has(name)) {
+        throw new SetupException(BUNDLE + " and " + name + " are both set.", "Remove one of them.");
+      }
+    }
     Map<String, String> all = new HashMap<>(given.rest());
     all.putAll(further);
     try {

@@ -262,6 +262,9 @@ class SettingsTest {
         StarterSettings.KEEP_KEYS,
         StarterSettings.MAX_KEYS,
         StarterSettings.BUNDLE,
+        StarterSettings.CLIENTS,
+        StarterSettings.SHEDLOCK,
+        ClientMode.SERVERS,
         "management.health.quorate.enabled");
     assertThat(metadata())
         .allMatch(property -> property.hasNonNull("type") && property.hasNonNull("description"))

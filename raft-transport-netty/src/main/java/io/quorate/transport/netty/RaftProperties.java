@@ -5,11 +5,13 @@ import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
 import io.quorate.RaftServer;
 import io.quorate.SnapshotPolicy;
+import io.quorate.model.Internal;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.properties.GivenSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The settings of a server from properties. {@code docs/operate/configuration.md} lists the names.
@@ -106,6 +108,17 @@ public final class RaftProperties {
    */
   public NettyTransportBuilder transport() {
     return transport(given.require(SettingTable.CLUSTER), given.require(SettingTable.ID));
+  }
+
+  /**
+   * Returns the certificates of the transport, for the client of the Spring Boot starter.
+   *
+   * @hidden
+   */
+  @Internal
+  @SuppressWarnings("InvalidBlockTag")
+  public Optional<Tls> tls() {
+    return TlsSettings.read(given);
   }
 
   private NettyTransportBuilder transport(String cluster, NodeId self) {

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.spring;
+
+import io.quorate.spring.schedule.RecordedJob;
+import io.quorate.structures.Candidate;
+import io.quorate.structures.LeaderElection;
+import io.quorate.structures.Structures;
+import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.core.env.Environment;
+
+/**
+ * The election in which the clients with one application name choose who runs their
+ * {@link LeaderOnly} methods. Only a process with such a method joins, because its leadership would
+ * otherwise stop all jobs. The candidate ends with the structures, and so after the schedulers have
+ * waited for their jobs.
+ */
+final class JobElection {
+  private static final Logger LOG = LoggerFactory.getLogger(LeaderOnly.class);
+  private static final String APPLICATION = "spring.application.name";
+  private static final int MAX_APPLICATION_BYTES = 200;
+
+  private final Environment environment;
+
+  JobElection(Environment environment) {
+    this.environment = environment;
+  }
+
+  /** Returns the name of the election and of the map of the records. It is a stored format. */
+  String name() {
+    String application = environment.getProperty(APPLICATION, "").strip();
+    if (application.isEmpty()
+        || application.getBytes(StandardCharsets.UTF_8).length > MAX_APPLICATION_BYTES) {
+      throw new SetupException(
+          "With " + ClientMode.SERVERS + ", @LeaderOnly needs " + APPLICATION
+              + ", because the instances with the same name elect one leader.",
+          "Set it to a name of at most " + MAX_APPLICATION_BYTES
+              + " bytes that no other application of the cluster has.");
+    }
+    return RecordedJob.MAP + "." + application;
+  }
+
+  /** Campaigns without blocking, and returns what tells whether this process leads. */
+  BooleanSupplier join(Structures structures) {
+    String name = name();
+    LeaderElection election = structures.election(name);
+    if (election == null) { // A mock has none.
+      return () -> false;
+    }
+    Candidate candidate =
+        election.campaign(ManagementFactory.getRuntimeMXBean().getName(), fence -> {
+          LOG.info("This instance leads {}, and runs the @LeaderOnly methods.", name);
+          return () -> LOG.info("This instance has stopped leading {}.", name);
+        });
+    return candidate::isLeader;
+  }
+}

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.spring;
+
+import io.quorate.structures.LeasedLock;
+import io.quorate.structures.LockHandle;
+import io.quorate.structures.Structures;
+import java.time.Duration;
+import java.util.Optional;
+import net.javacrumbs.shedlock.core.AbstractSimpleLock;
+import net.javacrumbs.shedlock.core.ClockProvider;
+import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
+import net.javacrumbs.shedlock.core.LockConfiguration;
+import net.javacrumbs.shedlock.core.SimpleLock;
+
+/**
+ * ShedLock's locks as the {@link LeasedLock}s with the same names. The lease is
+ * {@code lockAtMostFor}, and nothing renews it, so a lock outlasts its process and an outage, like
+ * a row in ShedLock's table.
+ */
+final class StructuresLockProvider implements ExtensibleLockProvider {
+  private static final Duration SHORTEST_LEASE = Duration.ofMillis(1);
+
+  private final Structures structures;
+
+  StructuresLockProvider(Structures structures) {
+    this.structures = structures;
+  }
+
+  @Override
+  public Optional<SimpleLock> lock(LockConfiguration config) {
+    return lockOf(config).tryAcquire().map(handle -> new Held(config, handle));
+  }
+
+  private LeasedLock lockOf(LockConfiguration config) {
+    Duration lease = config.getLockAtMostFor();
+    return structures
+        .leasedLock(config.getName())
+        .withLease(lease.compareTo(SHORTEST_LEASE) < 0 ? SHORTEST_LEASE : lease);
+  }
+
+  private final class Held extends AbstractSimpleLock {
+    private final LockHandle handle;
+
+    Held(LockConfiguration config, LockHandle handle) {
+      super(config);
+      this.handle = handle;
+    }
+
+    @Override
+    protected void doUnlock() {
+      Duration left =
+          Duration.between(ClockProvider.now(), lockConfiguration.getLockAtLeastUntil());
+      boolean unused = handle.releaseAfter(left.isNegative() ? Duration.ZERO : left);
+    }
+
+    /** Asks the cluster, because the handle gives up before the whole lease has passed. */
+    @Override
+    protected Optional<SimpleLock> doExtend(LockConfiguration next) {
+      return lockOf(next).renew(handle.getFence())
+          ? Optional.of(new Held(next, handle))
+          : Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.fixtures.Await;
+import io.quorate.structures.Structures;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import net.javacrumbs.shedlock.core.ClockProvider;
+import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
+import net.javacrumbs.shedlock.core.LockAssert;
+import net.javacrumbs.shedlock.core.LockConfiguration;
+import net.javacrumbs.shedlock.core.LockProvider;
+import net.javacrumbs.shedlock.core.SimpleLock;
+import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
+import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.springframework.context.annotation.Bean;
+
+/** The bean for ShedLock. {@link ShedLockKitTest} has the contract of the provider. */
+class ShedLockBeanTest {
+  private static final String ON = "quorate.shedlock.enabled=true";
+  private static final Duration HOUR = Duration.ofHours(1);
+
+  @RegisterExtension
+  final Fleet fleet = new Fleet();
+
+  @EnableSchedulerLock(defaultLockAtMostFor = "1h")
+  static class Reports {
+    @SchedulerLock(name = "report")
+    public void send(Runnable work) {
+      LockAssert.assertLocked();
+      work.run();
+    }
+
+    @SchedulerLock(name = "report", lockAtLeastFor = "30m")
+    public void sendOnce(Runnable work) {
+      work.run();
+    }
+  }
+
+  @Test
+  void annotatedMethodsOfAServerAndAClientExcludeEachOther() throws IOException {
+    Reports onServer = fleet.server(List.of(Reports.class), ON).getBean(Reports.class);
+    var client = fleet.client(List.of(Reports.class), ON);
+    Reports onClient = client.getBean(Reports.class);
+    List<String> runs = new CopyOnWriteArrayList<>();
+    onServer.send(() -> {
+      runs.add("server");
+      // ShedLock lets the holder's own thread pass.
+      CompletableFuture.runAsync(
+              () -> onClient.send(() -> runs.add("overlap")), task -> new Thread(task).start())
+          .join();
+    });
+    onClient.sendOnce(() -> runs.add("client"));
+    client.close();
+    onServer.send(() -> runs.add("too early"));
+    assertThat(runs).containsExactly("server", "client");
+  }
+
+  @Test
+  @Tag("slow")
+  void onlyTheHolderExtendsOrReleasesALock() throws IOException {
+    var server = fleet.server(List.of(), ON);
+    LockProvider provider = server.getBean(LockProvider.class);
+    var named = server.getBean(Structures.class).leasedLock("job");
+    SimpleLock expired = lock(provider, Duration.ZERO).orElseThrow();
+    SimpleLock alsoExpired =
+        Await.value(() -> lock(provider, Duration.ZERO), Optional::isPresent).orElseThrow();
+    SimpleLock held =
+        Await.value(() -> lock(provider, HOUR), Optional::isPresent).orElseThrow();
+    expired.unlock();
+    assertThat(alsoExpired.extend(HOUR, Duration.ZERO)).isEmpty();
+    SimpleLock longer = held.extend(HOUR.multipliedBy(3), Duration.ZERO).orElseThrow();
+    assertThat(named.getHolder().orElseThrow().leaseLeft()).isGreaterThan(HOUR);
+    longer.unlock();
+    assertThat(named.getHolder()).isEmpty();
+  }
+
+  private static Optional<SimpleLock> lock(LockProvider provider, Duration atMost) {
+    return provider.lock(new LockConfiguration(ClockProvider.now(), "job", atMost, Duration.ZERO));
+  }
+
+  static class Wrapper {
+    @Bean
+    LockProvider own(ExtensibleLockProvider quorate) {
+      return quorate::lock;
+    }
+  }
+
+  @Test
+  void theProviderExistsOnRequestAndYieldsToThatOfTheApplication() {
+    assertThat(fleet.client(List.of()).getBeansOfType(LockProvider.class)).isEmpty();
+    var client = fleet.client(List.of(Wrapper.class), ON);
+    assertThat(client.getBean(LockProvider.class)).isSameAs(client.getBean("own"));
+  }
+
+  @Test
+  @Tag("slow")
+  void theProviderNeedsTheStructures() {
+    assertThatThrownBy(() -> fleet.server(
+            List.of(), ON, "quorate.structures.clients=false", "quorate.structures.enabled=false"))
+        .hasStackTraceContaining(
+            "quorate.shedlock.enabled=true contradicts quorate.structures.enabled=false");
+  }
+}
