@@ -3,6 +3,7 @@ package io.quorate.spring;
 
 import io.quorate.spring.schedule.RecordedJob;
 import io.quorate.structures.Candidate;
+import io.quorate.structures.ConnectionState;
 import io.quorate.structures.LeaderElection;
 import io.quorate.structures.Structures;
 import java.lang.management.ManagementFactory;
@@ -55,6 +56,17 @@ final class JobElection {
           LOG.info("This instance leads {}, and runs the @LeaderOnly methods.", name);
           return () -> LOG.info("This instance has stopped leading {}.", name);
         });
+    var unused = structures.addConnectionListener(state -> {
+      if (state == ConnectionState.CONNECTED) {
+        LOG.info("The cluster answers, and this instance is a candidate of {}.", name);
+      } else {
+        LOG.warn(
+            "The cluster does not answer, so this instance cannot gain or keep the leadership for @LeaderOnly. Check {} and {}, and that the servers have a quorum and {}=true.",
+            ClientMode.SERVERS,
+            StarterSettings.CLUSTER,
+            StarterSettings.CLIENTS);
+      }
+    });
     return candidate::isLeader;
   }
 }

@@ -53,10 +53,14 @@ final class StructuresLockProvider implements ExtensibleLockProvider {
       boolean unused = handle.releaseAfter(left.isNegative() ? Duration.ZERO : left);
     }
 
-    /** Asks the cluster, because the handle gives up before the whole lease has passed. */
+    /**
+     * Renews by the token, because the handle gives up before the whole lease has passed. The
+     * cluster alone would renew an overdue lock whose expiry it has not yet committed.
+     */
     @Override
     protected Optional<SimpleLock> doExtend(LockConfiguration next) {
-      return lockOf(next).renew(handle.getFence())
+      boolean isOver = ClockProvider.now().isAfter(lockConfiguration.getLockAtMostUntil());
+      return !isOver && lockOf(next).renew(handle.getFence())
           ? Optional.of(new Held(next, handle))
           : Optional.empty();
     }

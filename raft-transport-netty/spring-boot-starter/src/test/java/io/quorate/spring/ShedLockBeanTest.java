@@ -85,6 +85,21 @@ class ShedLockBeanTest {
     assertThat(named.getHolder()).isEmpty();
   }
 
+  @Test
+  @Tag("slow")
+  void anExtensionFailsIfTheTimeHasPassedOrAnOperatorHasFreedTheLock() throws IOException {
+    var server = fleet.server(List.of(), ON);
+    LockProvider provider = server.getBean(LockProvider.class);
+    var overdue = new LockConfiguration(
+        ClockProvider.now().minus(HOUR.multipliedBy(2)), "old", HOUR, Duration.ZERO);
+    assertThat(provider.lock(overdue).orElseThrow().extend(HOUR, Duration.ZERO)).isEmpty();
+
+    SimpleLock freed = lock(provider, HOUR).orElseThrow();
+    var named = server.getBean(Structures.class).leasedLock("job");
+    assertThat(named.release(named.getHolder().orElseThrow().fence())).isTrue();
+    assertThat(freed.extend(HOUR, Duration.ZERO)).isEmpty();
+  }
+
   private static Optional<SimpleLock> lock(LockProvider provider, Duration atMost) {
     return provider.lock(new LockConfiguration(ClockProvider.now(), "job", atMost, Duration.ZERO));
   }

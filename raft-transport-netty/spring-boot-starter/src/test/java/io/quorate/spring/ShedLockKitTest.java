@@ -3,9 +3,11 @@ package io.quorate.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fixtures.Await;
 import io.quorate.structures.LockHolder;
 import io.quorate.structures.Structures;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
@@ -44,7 +46,8 @@ class ShedLockKitTest {
 
     @Override
     protected void assertUnlocked(String name) {
-      assertThat(holder(name)).isEmpty();
+      assertThat(holder(name).map(LockHolder::leaseLeft).orElse(Duration.ZERO)).isZero();
+      Await.until(() -> holder(name).isEmpty()); // An expiry needs a commit.
     }
 
     private Optional<LockHolder> holder(String name) {
