@@ -63,7 +63,7 @@ final class ClientMode {
     if (!settings.isClient()) {
       throw mismatch();
     }
-    if (settings.isTrainingRun) { // The build of an image must not join a real election.
+    if (settings.isTrainingRun) { // The build of an image must not reach the real cluster.
       return Structures.start(
           Servers.forTraining(settings), QuorateAutoConfiguration.STRUCTURES_GROUP);
     }

@@ -25,8 +25,10 @@ final class JobElection {
   private static final int MAX_APPLICATION_BYTES = 200;
 
   private final Environment environment;
+  private final boolean isTrainingRun;
 
-  JobElection(Environment environment) {
+  JobElection(Environment environment, StarterSettings settings) {
+    this.isTrainingRun = settings.isTrainingRun;
     this.environment = environment;
   }
 
@@ -46,6 +48,15 @@ final class JobElection {
 
   /** Campaigns without blocking, and returns what tells whether this process leads. */
   BooleanSupplier join(Structures structures) {
+    if (isTrainingRun) {
+      return () -> false;
+    }
+    if (isEmbedded(structures)) {
+      throw SetupException.contradiction(
+          ClientMode.SERVERS,
+          "a Structures bean with a node of its own",
+          "the instances must elect their leader on those servers");
+    }
     String name = name();
     LeaderElection election = structures.election(name);
     if (election == null) { // A mock has none.
@@ -68,5 +79,13 @@ final class JobElection {
       }
     });
     return candidate::isLeader;
+  }
+
+  private static boolean isEmbedded(Structures structures) {
+    try {
+      return structures.node() != null;
+    } catch (IllegalStateException remote) {
+      return false;
+    }
   }
 }

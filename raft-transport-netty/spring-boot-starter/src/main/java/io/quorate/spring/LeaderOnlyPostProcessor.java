@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.Advised;
@@ -32,6 +33,7 @@ import org.springframework.core.MethodIntrospector;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.function.SingletonSupplier;
@@ -56,7 +58,7 @@ final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
   /** The names "bean.method" of scheduled methods, by the name of their tasks. */
   private final Map<String, List<String>> jobs = new ConcurrentHashMap<>();
 
-  private volatile boolean isUsed;
+  private final Set<Method> used = ConcurrentHashMap.newKeySet();
 
   LeaderOnlyPostProcessor(ConfigurableListableBeanFactory beans, CreatedBeans created) {
     this.beans = beans;
@@ -149,18 +151,26 @@ final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
             "Let no BeanPostProcessor depend on this bean, or move the methods to another one.");
       }
     }
-    if (isUsed || isClientWithLazyUser()) {
+    JobElection election = beans.getBeanProvider(JobElection.class).getIfAvailable();
+    if (election == null ? !used.isEmpty() : shouldCampaign()) {
       var unused = leadership.get(); // After a mistake, the start fails instead of each call.
     }
   }
 
-  /** A client that campaigned only at the first call of a lazy bean would skip that call. */
-  private boolean isClientWithLazyUser() {
-    return beans.getBeanProvider(JobElection.class).getIfAvailable() != null
-        && Arrays.stream(beans.getBeanNamesForType(Object.class, true, false))
-            .filter(name -> !beans.containsSingleton(name))
-            .map(name -> beans.getType(name, false))
-            .anyMatch(type -> type != null && !guarded(type).isEmpty());
+  /**
+   * A client without scheduling would take the leadership from those that run the jobs. Lazy beans
+   * count, because a campaign that began with their first call would skip that call.
+   */
+  private boolean shouldCampaign() {
+    boolean schedules =
+        beans.getBeanNamesForType(ScheduledAnnotationBeanPostProcessor.class, true, false).length
+            > 0;
+    Stream<Method> ofLazyBeans = Arrays.stream(beans.getBeanNamesForType(Object.class, true, false))
+        .filter(name -> !beans.containsSingleton(name))
+        .flatMap(name -> Stream.ofNullable(beans.getType(name, false)))
+        .flatMap(type -> guarded(type).stream());
+    return Stream.concat(used.stream(), ofLazyBeans)
+        .anyMatch(method -> schedules || LeaderOnlyChecks.schedules(method).isEmpty());
   }
 
   @Override
@@ -173,7 +183,7 @@ final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
           beans.containsBeanDefinition(name)
               ? (AbstractBeanDefinition) beans.getMergedBeanDefinition(name)
               : null);
-      isUsed = true;
+      used.add(method);
     }
     return bean;
   }

@@ -156,8 +156,8 @@ public final class QuorateAutoConfiguration {
 
   @Bean
   @Conditional(ClientMode.On.class)
-  JobElection quorateJobElection(Environment environment) {
-    return new JobElection(environment);
+  JobElection quorateJobElection(Environment environment, StarterSettings settings) {
+    return new JobElection(environment, settings);
   }
 
   @Bean

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.spring;
 
+import io.quorate.RaftException;
 import io.quorate.structures.LeasedLock;
 import io.quorate.structures.LockHandle;
 import io.quorate.structures.Structures;
@@ -11,6 +12,8 @@ import net.javacrumbs.shedlock.core.ClockProvider;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * ShedLock's locks as the {@link LeasedLock}s with the same names. The lease is
@@ -18,7 +21,11 @@ import net.javacrumbs.shedlock.core.SimpleLock;
  * a row in ShedLock's table.
  */
 final class StructuresLockProvider implements ExtensibleLockProvider {
+  private static final Logger LOG = LoggerFactory.getLogger(StructuresLockProvider.class);
   private static final Duration SHORTEST_LEASE = Duration.ofMillis(1);
+
+  /** A shorter lease is often over before its grant arrives, and ShedLock still expects a lock. */
+  private static final Duration SHORTEST_CHECKED_LEASE = Duration.ofMillis(100);
 
   private final Structures structures;
 
@@ -28,7 +35,22 @@ final class StructuresLockProvider implements ExtensibleLockProvider {
 
   @Override
   public Optional<SimpleLock> lock(LockConfiguration config) {
-    return lockOf(config).tryAcquire().map(handle -> new Held(config, handle));
+    return lockOf(config).tryAcquire().flatMap(handle -> accept(config, handle));
+  }
+
+  /**
+   * Counts both times from the grant. After an outage, the instances that have waited for the same
+   * run get their answers one after another, and {@code lockAtLeastFor} must still keep the later
+   * ones out.
+   */
+  private Optional<SimpleLock> accept(LockConfiguration asked, LockHandle handle) {
+    if (asked.getLockAtMostFor().compareTo(SHORTEST_CHECKED_LEASE) >= 0 && !handle.isHeld()) {
+      var unused = handle.releaseAsync();
+      return Optional.empty();
+    }
+    LockConfiguration granted = new LockConfiguration(
+        ClockProvider.now(), asked.getName(), asked.getLockAtMostFor(), asked.getLockAtLeastFor());
+    return Optional.of(new Held(granted, handle));
   }
 
   private LeasedLock lockOf(LockConfiguration config) {
@@ -50,7 +72,14 @@ final class StructuresLockProvider implements ExtensibleLockProvider {
     protected void doUnlock() {
       Duration left =
           Duration.between(ClockProvider.now(), lockConfiguration.getLockAtLeastUntil());
-      boolean unused = handle.releaseAfter(left.isNegative() ? Duration.ZERO : left);
+      try {
+        boolean unused = handle.releaseAfter(left.isNegative() ? Duration.ZERO : left);
+      } catch (RaftException e) { // The method has run, and its caller must get its outcome.
+        LOG.warn(
+            "{} may stay locked for lockAtMostFor, because its release has failed: {}",
+            handle,
+            e.toString());
+      }
     }
 
     /**

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
+import org.springframework.stereotype.Component;
 import org.springframework.test.util.ReflectionTestUtils;
 
 /** Applications that are the clients of another one. */
@@ -61,6 +62,7 @@ class ClientModeTest {
     var server = fleet.server(JOBS, "spring.application.name=shop");
     Structures structures = server.getBean(Structures.class);
     fleet.client(List.of()); // It has no job, so it must not lead.
+    fleet.client(List.of(Hourly.class)); // Nor must this one, which has no scheduling.
     var first = fleet.client(JOBS);
     Await.until(() -> runs(first) == 1);
     var second = fleet.client(JOBS);
@@ -101,6 +103,12 @@ class ClientModeTest {
     return ticks(client) == before;
   }
 
+  @Component("unscheduled")
+  static class Unscheduled {
+    @LeaderOnly
+    void run() {}
+  }
+
   static class OwnStructures {
     @Bean
     Structures structures(Environment environment) {
@@ -118,9 +126,9 @@ class ClientModeTest {
     var election =
         fleet.server(List.of()).getBean(Structures.class).election("quorate.scheduled.shop");
     var client = fleet.client(
-        List.of(OwnStructures.class, Hourly.class), "spring.main.lazy-initialization=true");
+        List.of(OwnStructures.class, Unscheduled.class), "spring.main.lazy-initialization=true");
     Await.until(() -> election.getLeader().isPresent());
-    assertThat(client.getBeanFactory().containsSingleton("cleanup")).isFalse();
+    assertThat(client.getBeanFactory().containsSingleton("unscheduled")).isFalse();
     assertThat(client.getBeanNamesForType(Structures.class)).containsExactly("structures");
   }
 
@@ -135,6 +143,7 @@ class ClientModeTest {
   }
 
   @Test
+  @Tag("slow")
   void aServerWarnsOfClientsWithoutTls() throws IOException {
     var settings =
         new StarterSettings(Applications.environment(Map.of("QUORATE_STRUCTURES_CLIENTS", "true")));

@@ -4,9 +4,11 @@ package io.quorate.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.RaftServer;
 import io.quorate.spring.Applications.Adder;
 import io.quorate.spring.BeansTest.Ticker;
 import io.quorate.structures.Structures;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -17,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.context.annotation.ImportCandidates;
+import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
@@ -102,6 +105,24 @@ class ClientSettingsTest {
   void aClientHasNoStateMachine() {
     assertThatThrownBy(() -> fleet.client(List.of(Adder.class)))
         .hasStackTraceContaining("quorate.client.servers contradicts the StateMachine bean");
+  }
+
+  static class Embedded {
+    @Bean
+    RaftServer server(StarterSettings settings) throws IOException {
+      return Servers.forTraining(settings);
+    }
+
+    @Bean
+    Structures structures(RaftServer server) throws IOException {
+      return Structures.start(server, 1);
+    }
+  }
+
+  @Test
+  void aClientDoesNotElectInStructuresOfItsOwnServer() {
+    assertThatThrownBy(() -> fleet.client(List.of(Embedded.class, Ticker.class)))
+        .hasStackTraceContaining("quorate.client.servers contradicts a Structures bean");
   }
 
   @Test

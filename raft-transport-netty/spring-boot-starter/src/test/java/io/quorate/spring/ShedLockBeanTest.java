@@ -4,9 +4,12 @@ package io.quorate.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.RaftException;
+import io.quorate.RaftServer;
 import io.quorate.fixtures.Await;
 import io.quorate.structures.Structures;
 import java.io.IOException;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +25,7 @@ import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
 import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.context.annotation.Bean;
 
@@ -90,14 +94,48 @@ class ShedLockBeanTest {
   void anExtensionFailsIfTheTimeHasPassedOrAnOperatorHasFreedTheLock() throws IOException {
     var server = fleet.server(List.of(), ON);
     LockProvider provider = server.getBean(LockProvider.class);
-    var overdue = new LockConfiguration(
-        ClockProvider.now().minus(HOUR.multipliedBy(2)), "old", HOUR, Duration.ZERO);
-    assertThat(provider.lock(overdue).orElseThrow().extend(HOUR, Duration.ZERO)).isEmpty();
+    SimpleLock overdue = provider
+        .lock(new LockConfiguration(ClockProvider.now(), "old", HOUR, Duration.ZERO))
+        .orElseThrow();
+    ClockProvider.setClock(Clock.offset(Clock.systemUTC(), HOUR.multipliedBy(2)));
+    try {
+      assertThat(overdue.extend(HOUR, Duration.ZERO)).isEmpty();
+    } finally {
+      ClockProvider.setClock(Clock.systemUTC());
+    }
 
     SimpleLock freed = lock(provider, HOUR).orElseThrow();
     var named = server.getBean(Structures.class).leasedLock("job");
     assertThat(named.release(named.getHolder().orElseThrow().fence())).isTrue();
     assertThat(freed.extend(HOUR, Duration.ZERO)).isEmpty();
+  }
+
+  @Test
+  @Tag("slow")
+  void theShortestTimeCountsFromALateGrant() throws IOException {
+    LockProvider provider = fleet.server(List.of(), ON).getBean(LockProvider.class);
+    var asked =
+        new LockConfiguration(ClockProvider.now().minus(HOUR), "job", HOUR, HOUR.dividedBy(2));
+    provider.lock(asked).orElseThrow().unlock();
+    assertThat(provider.lock(asked)).isEmpty();
+  }
+
+  @Test
+  @Tag("thorough")
+  @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
+  void anOutageFailsOnlyTheCallsWhoseMethodHasNotRun() throws IOException {
+    var server = fleet.server(List.of());
+    Await.until(() -> server.getBean(RaftServer.class).health().ready());
+    Reports reports = fleet
+        .client(List.of(Reports.class), ON, "quorate.request-timeout=3s")
+        .getBean(Reports.class);
+    reports.send(server::close);
+    assertThat(server.isActive()).isFalse();
+    List<String> runs = new CopyOnWriteArrayList<>();
+    assertThatThrownBy(() -> reports.send(() -> runs.add("unguarded")))
+        .isInstanceOf(RaftException.class);
+    fleet.server(List.of());
+    assertThat(runs).isEmpty();
   }
 
   private static Optional<SimpleLock> lock(LockProvider provider, Duration atMost) {
