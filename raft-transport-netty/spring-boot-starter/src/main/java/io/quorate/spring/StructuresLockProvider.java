@@ -89,9 +89,17 @@ final class StructuresLockProvider implements ExtensibleLockProvider {
     @Override
     protected Optional<SimpleLock> doExtend(LockConfiguration next) {
       boolean isOver = ClockProvider.now().isAfter(lockConfiguration.getLockAtMostUntil());
-      return !isOver && lockOf(next).renew(handle.getFence())
-          ? Optional.of(new Held(next, handle))
-          : Optional.empty();
+      try {
+        return !isOver && lockOf(next).renew(handle.getFence())
+            ? Optional.of(new Held(next, handle))
+            : Optional.empty();
+      } catch (RaftException e) { // KeepAliveLockProvider gives up without a word.
+        LOG.warn(
+            "{} may end while its job runs, because its extension has failed: {}",
+            handle,
+            e.toString());
+        throw e;
+      }
     }
   }
 }

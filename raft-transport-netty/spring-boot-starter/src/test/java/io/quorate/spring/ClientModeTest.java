@@ -58,6 +58,7 @@ class ClientModeTest {
   }
 
   @Test
+  @Tag("slow")
   void eachApplicationHasItsOwnLeaderAndRecords() throws IOException {
     var server = fleet.server(JOBS, "spring.application.name=shop");
     Structures structures = server.getBean(Structures.class);
