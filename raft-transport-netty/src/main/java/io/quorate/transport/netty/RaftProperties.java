@@ -14,7 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The settings of a server from properties. {@code docs/operate/configuration.md} lists the names.
+ * The settings of a server from properties. <a
+ * href="{@docRoot}/../operate/configuration.html">docs/operate/configuration.md</a> lists the
+ * names.
  *
  * <pre>{@code
  * id = n1
