@@ -13,8 +13,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInterceptor;
+import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.aop.framework.AopProxyUtils;
@@ -30,6 +33,7 @@ import org.springframework.core.MethodIntrospector;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.function.SingletonSupplier;
@@ -46,20 +50,20 @@ final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
   private final ConfigurableListableBeanFactory beans;
   private final CreatedBeans created;
 
-  /** The node starts long after the post-processors. */
-  private final Supplier<RaftNode<?, ?>> node;
+  /** The node and the structures start long after the post-processors. */
+  private final Supplier<BooleanSupplier> leadership;
 
   private final Set<String> seen = ConcurrentHashMap.newKeySet();
 
   /** The names "bean.method" of scheduled methods, by the name of their tasks. */
   private final Map<String, List<String>> jobs = new ConcurrentHashMap<>();
 
-  private volatile boolean isUsed;
+  private final Set<Method> used = ConcurrentHashMap.newKeySet();
 
   LeaderOnlyPostProcessor(ConfigurableListableBeanFactory beans, CreatedBeans created) {
     this.beans = beans;
     this.created = created;
-    node = SingletonSupplier.of(() -> findNode(beans));
+    leadership = SingletonSupplier.of(() -> findLeadership(beans));
     MethodInterceptor skip = call -> {
       boolean isRecorded = IS_RECORDED.get() != null;
       IS_RECORDED.remove(); // The methods that the job calls are guarded again.
@@ -73,8 +77,11 @@ final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
   }
 
   boolean leads() {
-    RaftNode<?, ?> found = node.get();
-    RaftStatus status = found == null ? null : found.status(); // A mock has neither.
+    return leadership.get().getAsBoolean();
+  }
+
+  private static boolean isLeader(@Nullable RaftNode<?, ?> node) {
+    RaftStatus status = node == null ? null : node.status(); // A mock has neither.
     return status != null && status.role() == RaftRole.LEADER && status.stopReason() == null;
   }
 
@@ -101,7 +108,18 @@ final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
     return found.contains("") ? List.of() : found;
   }
 
-  private static RaftNode<?, ?> findNode(BeanFactory beans) {
+  private static BooleanSupplier findLeadership(BeanFactory beans) {
+    JobElection election = beans.getBeanProvider(JobElection.class).getIfAvailable();
+    if (election != null) {
+      return election.join(beans.getBean(Structures.class));
+    }
+    RaftNode<?, ?> node = findNode(beans);
+    return node == null
+        ? () -> isLeader(findNode(beans))
+        : () -> isLeader(node); // A mock may get one later.
+  }
+
+  private static @Nullable RaftNode<?, ?> findNode(BeanFactory beans) {
     RaftNode<?, ?> own = beans.getBeanProvider(RaftNode.class).getIfUnique();
     if (own != null) {
       return own;
@@ -112,7 +130,13 @@ final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
           "@LeaderOnly needs one node whose leader counts.",
           "Enable the structures, define a StateMachine bean, or make one RaftNode bean @Primary.");
     }
-    return structures.node();
+    try {
+      return structures.node();
+    } catch (IllegalStateException remote) {
+      throw new SetupException(
+          "@LeaderOnly needs a leader, but " + remote.getMessage() + ".",
+          "Set " + ClientMode.SERVERS + ", so that the instances elect one.");
+    }
   }
 
   @Override
@@ -127,9 +151,26 @@ final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
             "Let no BeanPostProcessor depend on this bean, or move the methods to another one.");
       }
     }
-    if (isUsed) {
-      var unused = node.get(); // Without a node, the start fails instead of each call.
+    JobElection election = beans.getBeanProvider(JobElection.class).getIfAvailable();
+    if (election == null ? !used.isEmpty() : shouldCampaign()) {
+      var unused = leadership.get(); // After a mistake, the start fails instead of each call.
     }
+  }
+
+  /**
+   * A client without scheduling would take the leadership from those that run the jobs. Lazy beans
+   * count, because a campaign that began with their first call would skip that call.
+   */
+  private boolean shouldCampaign() {
+    boolean schedules =
+        beans.getBeanNamesForType(ScheduledAnnotationBeanPostProcessor.class, true, false).length
+            > 0;
+    Stream<Method> ofLazyBeans = Arrays.stream(beans.getBeanNamesForType(Object.class, true, false))
+        .filter(name -> !beans.containsSingleton(name))
+        .flatMap(name -> Stream.ofNullable(beans.getType(name, false)))
+        .flatMap(type -> guarded(type).stream());
+    return Stream.concat(used.stream(), ofLazyBeans)
+        .anyMatch(method -> schedules || LeaderOnlyChecks.schedules(method).isEmpty());
   }
 
   @Override
@@ -142,7 +183,7 @@ final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
           beans.containsBeanDefinition(name)
               ? (AbstractBeanDefinition) beans.getMergedBeanDefinition(name)
               : null);
-      isUsed = true;
+      used.add(method);
     }
     return bean;
   }
@@ -167,7 +208,7 @@ final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
     return proxy;
   }
 
-  private static List<Method> guarded(Class<?> type) {
+  static List<Method> guarded(Class<?> type) {
     List<Method> methods = new ArrayList<>();
     if (AnnotationUtils.isCandidateClass(type, LeaderOnly.class)) {
       ReflectionUtils.doWithMethods(

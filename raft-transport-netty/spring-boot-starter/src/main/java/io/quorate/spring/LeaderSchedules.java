@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.spring;
 
+import io.quorate.spring.schedule.CronMonitor;
+import io.quorate.spring.schedule.RecordedJob;
+import io.quorate.spring.schedule.Schedule;
+import io.quorate.spring.schedule.ScheduledTaskReplacement;
 import io.quorate.structures.ReplicatedMap;
 import io.quorate.structures.Structures;
 import java.lang.reflect.Method;
@@ -105,7 +109,10 @@ final class LeaderSchedules
   /** Returns null without the structures, and if a mock stands for them. */
   private @Nullable ReplicatedMap<String> records() {
     Structures structures = context.getBeanProvider(Structures.class).getIfUnique();
-    return structures == null ? null : structures.map(RecordedJob.MAP);
+    JobElection election = context.getBeanProvider(JobElection.class).getIfAvailable();
+    return structures == null
+        ? null
+        : structures.map(election == null ? RecordedJob.MAP : election.name());
   }
 
   /** Returns "bean.method". Beans that share a method have equally many tasks, in their order. */
