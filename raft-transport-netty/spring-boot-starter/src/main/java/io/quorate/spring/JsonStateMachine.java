@@ -165,7 +165,8 @@ public abstract class JsonStateMachine<S, C, R> implements StateMachine<C, R> {
    *
    * <p>The hash ignores the order of sets and maps, and fields that are null, 0, false or empty. So
    * a release with a new field has the old digest until it uses the field. A server visits the
-   * whole state once for each second in which commands were applied, also when it replays its log.
+   * whole state once for each second in which it applies commands, and up to 64 further times to
+   * check a replay.
    *
    * <p>The hash also ignores the order of fields, and of the elements in a field that is declared
    * as {@code Collection}. It does not tell null from 0 or from empty.
