@@ -72,6 +72,7 @@ class RollingUpgradeTest {
   }
 
   @Test
+  @Tag("nightly")
   @DisplayName("servers of preview 4 also keep handles and listeners")
   void upgradeWithHandles() throws Exception {
     Jars release = Jars.of(ReleaseRow.named("preview-4"));
