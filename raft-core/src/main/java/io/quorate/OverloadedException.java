@@ -3,6 +3,7 @@ package io.quorate;
 
 import static java.util.Objects.requireNonNull;
 
+import io.quorate.text.LegacyPhrases;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -67,13 +68,13 @@ public final class OverloadedException extends RaftException {
 
   /** Creates the exception with this reason. */
   public OverloadedException(String reason) {
-    super(reason + ": try again later");
+    super(reason + LegacyPhrases.TRY_LATER);
     this.retryAfter = null;
   }
 
   /** Creates the exception for an overload that lasts at least for this time. */
   public OverloadedException(String reason, Duration retryAfter) {
-    super(reason + ": try again later");
+    super(reason + LegacyPhrases.TRY_LATER);
     this.retryAfter = requireNonNull(retryAfter, "retryAfter");
   }
 

@@ -57,11 +57,15 @@ final class BlockedSenders<C extends ClientSession.Call> {
   }
 
   private boolean isImpatient(C call, long now) {
-    return patience.isOverFor(keysOffAt + (call.deadline() - now), keysOffAt);
+    // Without the lower limit, a few old answers would let each command pass near its deadline.
+long rest = Math.max(call.deadline() - now, (call.deadline() - call.command().madeAt) / 3);
+return patience.isOverFor(keysOffAt + rest, keysOffAt);
   }
 
-  void onKeysOff(long now) {
-    if (now - keysOffAt > KeyPatience.NANOS) {
+  void onKeysOff(RetriedCommand command, long now) {
+// The wait of a retry behind other threads is no sign that the keys were on meanwhile.
+boolean isRepeated = command.lackedKeys && now - command.sentAt <= KeyPatience.NANOS;
+if (!isRepeated && now - keysOffAt > KeyPatience.NANOS) {
       patience.reset();
     }
     keysOffAt = now;

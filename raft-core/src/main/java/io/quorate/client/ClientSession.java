@@ -107,8 +107,7 @@ public final class ClientSession<C extends ClientSession.Call> {
   }
 
   private void enqueue(C call) {
-
-    chain.add(call);
+chain.add(call);
     waiting.add(call);
   }
 
@@ -306,11 +305,9 @@ public final class ClientSession<C extends ClientSession.Call> {
       chain.unhold(call);
       command.rest(obstacle, owner.now());
     }
-    if (response != null
-        && command.hasKey()
-        && ReasonField.in(response) == FailureReason.KEYS_OFF) {
-      blocked.onKeysOff(owner.now());
-    }
+    boolean lacksKeys = response != null && command.hasKey() && ReasonField.in(response) == FailureReason.KEYS_OFF;
+if (lacksKeys) { blocked.onKeysOff(command, owner.now()); }
+command.lackedKeys = lacksKeys;
     if (isHeld || obstacle != null) {
       sendWaiting();
       return false;

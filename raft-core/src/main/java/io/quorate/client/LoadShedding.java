@@ -142,7 +142,7 @@ final class LoadShedding {
    */
   boolean postpones(ClientSession.Call call, long now) {
     return inFlight >= MANY
-        && Math.max(last.nanos, before.nanos) >= SLOW_NANOS
+        
         && hasQueued(call, now)
         && isOwnBacklog()
         && call.deadline() - now < inFlight * nanosPerResult();
@@ -150,7 +150,8 @@ final class LoadShedding {
 
   /** Returns whether a short queue was quick, and its pace explains the latency of the long one. */
   private boolean isOwnBacklog() {
-    return unqueuedNanos < SLOW_NANOS && nanosPerResult() <= unqueuedNanos;
+    long latency = Math.max(last.nanos, before.nanos);
+return latency >= SLOW_NANOS && unqueuedNanos < latency / 2 && nanosPerResult() <= unqueuedNanos;
   }
 
   private long nanosPerResult() {
@@ -180,6 +181,8 @@ final class LoadShedding {
     if (hasQueued(call, now)) {
       // The latency may be due to other callers. New commands find out whether it has fallen.
       forecast = Math.max(forecast, Math.min(last.nanos, before.nanos));
+// Postponed commands have let the queue run short, so its latency says too little.
+forecast = Math.max(forecast, isOwnBacklog() ? inFlight * nanosPerResult() : 0);
     } else if (inFlight == 0 || now - resultAt >= RECENT_NANOS) {
       return false;
     }

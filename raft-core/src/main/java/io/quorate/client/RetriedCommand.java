@@ -60,7 +60,10 @@ public final class RetriedCommand {
   /** End of the pause after that refusal. */
   long retryAt;
 
-  /** The command spends that pause in the chain. */
+  /** The last attempt that has ended was refused because the keys are off. */
+boolean lackedKeys;
+
+/** The command spends that pause in the chain. */
   boolean isResting;
 
   /** The command is being retried, while the later ones of its thread are blocked. */

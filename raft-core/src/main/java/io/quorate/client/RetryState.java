@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.client;
 
+import io.quorate.text.LegacyPhrases;
 import io.quorate.OutcomeUnknownException;
 import io.quorate.RaftException;
 import io.quorate.UnavailableException;
@@ -74,10 +75,10 @@ public final class RetryState {
     return isUnknown;
   }
 
-  /** Returns the failure of a request that can change something, if the client gives it up now. */
+  /** Returns the failure of a request that can change something, if the client gives it up now. An unknown outcome must not advise a retry, which could apply a command twice. */
   public RaftException failureOfWrite(String reason) {
     return isUnderWay || isUnknown
-        ? new OutcomeUnknownException(reason)
+        ? new OutcomeUnknownException(reason.replace(LegacyPhrases.TRY_LATER, ""))
         : new UnavailableException(reason);
   }
 }

@@ -17,6 +17,7 @@ class LegacyPhrasesTest {
       that support keys
       the cluster keeps as many idempotency keys as it may: try again later, or raise maxKeys
       its idempotency key was used with another command
+      : try again later
       the state machine could not apply the command:\s
       maxCommandBytes
       is not that of the structures

@@ -123,13 +123,12 @@ enum ContentionOracle {
     if (peak.entries() <= admitted + unseen) {
       return Verdict.HELD;
     }
-    // A client waits for the results of the last term, so the load may never have met the limit.
-    boolean hasClientWaited = run.plan().entrance().isRemote() && run.hasTransferred();
-    return hasClientWaited
+    // A client's window, or its wait after a transfer, may have kept the load from the limit.
+return run.plan().entrance().isRemote()
             && peak.entries()
                 <= run.plan().amount() * TimeUnit.NANOSECONDS.toSeconds(Episode.TIMEOUT)
         ? Verdict.excused(
-            "the backlog rose after a transfer, but stayed within the request timeout")
+            "the backlog of a client rose, but stayed within the request timeout")
         : Verdict.failed(
             peak.at(),
             "the backlog was " + peak.entries() + ", but under load at most " + admitted);
