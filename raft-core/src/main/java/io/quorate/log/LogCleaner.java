@@ -137,9 +137,10 @@ final class LogCleaner {
       pace.onWritten(bytes);
       long share = pace.factor() * bytes;
       long largest = largestPieceAfter(bytes);
+      long maxBytes = Math.min(share, reading == null ? pieceBytes : largest);
       credit += share;
       while (credit > 0 && !waiting.isEmpty()) {
-        beginPiece(Math.max(smallPieceBytes, Math.min(Math.min(credit, share), largest)));
+        beginPiece(Math.max(smallPieceBytes, Math.min(credit, maxBytes)));
         credit -= writePiece();
         if (reading != null) {
           break;

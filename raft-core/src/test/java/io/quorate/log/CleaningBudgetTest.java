@@ -65,7 +65,7 @@ class CleaningBudgetTest {
       log.write(List.of(groups.append(0, segment / 5)));
       log.write(groups.turn());
       log.write(List.of(groups.compact(0, 1)));
-      assertThat(disk.usedBytes()).isLessThan(10 * groups.liveBytes() + 11 * segment);
+      assertThat(disk.usedBytes()).isLessThan(10 * groups.liveBytes() + 11L * segment);
     }
     groups.verify(log, Long.MAX_VALUE);
   }
@@ -109,7 +109,7 @@ class CleaningBudgetTest {
     SplittableRandom random = new SplittableRandom(1);
     FaultyDisk disk = new FaultyDisk(random);
     long logBytes = SnapshotPolicy.DEFAULT.everyEntries() * (100 + 96);
-    disk.limitTotalBytes((diskFactor * 100 * logBytes + (700 << 20)) / scale);
+    disk.limitTotalBytes((diskFactor * 100L * logBytes + (700 << 20)) / scale);
     // Smaller segments would allow so few positions that the log had to merge.
     SegmentLog log = SegmentLog.open(disk.start(), 6 * SEGMENT, random);
     BusyGroups groups = new BusyGroups(100);
@@ -138,6 +138,7 @@ class CleaningBudgetTest {
       log.reclaimSpace();
       assertThat(log.hasRoom()).as("room after %s commands", commands).isTrue();
     }
+    assertThat(disk.usedBytes()).isLessThan(6 * groups.liveBytes());
     long readBytes = disk.readBytes() - atStart;
     groups.verify(log, Long.MAX_VALUE);
     return readBytes;

@@ -87,7 +87,11 @@ class DeadSegmentsTest {
   @Test
   @DisplayName("writes that exceed the spare file take the rescue file, and the power may fail")
   void lastResort() throws IOException {
-    crashWithoutSpace(log -> log.append(LARGE, 10, 10));
+    crashWithoutSpace(log -> {
+      assertThat(BusyGroups.segments(log.disk)).anyMatch(file -> file.number() == 0);
+      log.append(LARGE, 10, 10);
+      assertThat(BusyGroups.segments(log.disk)).noneMatch(file -> file.number() == 0);
+    });
   }
 
   @Test
