@@ -33,8 +33,9 @@ public final class ProcessLease {
   /**
    * Returns a future like {@link FencedLock#whenLost}, which completes when {@link #isHeld} turns
    * false. Each call returns a future whose stages get a task of their own, so they may block
-   * without hiding the loss from other callers. At most 256 of these tasks run at a time. It does
-   * not report that somebody has overwritten or removed an entry.
+   * without hiding the loss from other callers. At most 256 of these tasks run at a time. If that
+   * many block, further futures wait, so do long work in {@code thenRunAsync} with an executor of
+   * your own. It does not report that somebody has overwritten or removed an entry.
    */
   public CompletableFuture<Void> whenLost() {
     return session.keeper().whenLost(lease);
