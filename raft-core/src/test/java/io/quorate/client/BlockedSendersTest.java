@@ -55,7 +55,7 @@ class BlockedSendersTest {
     List<Bytes> special = List.of(KeyedCommand.of("k", Bytes.EMPTY), Bytes.utf8("L"));
     return CompletableFuture.supplyAsync(
             () -> new SplittableRandom(seed)
-                .ints(SEEDS * COMMANDS, 0, 6)
+                .ints((long) SEEDS * COMMANDS, 0, 6)
                 .mapToObj(kind -> new RetriedCommand(
                     kind < 2 ? special.get(kind) : Bytes.EMPTY, new RetryState()))
                 .toList(),
@@ -92,7 +92,7 @@ class BlockedSendersTest {
     private long highest;
     private int ended;
 
-    Run(int seed, SessionLimits limits, int earliestKeys, int latestRoom) {
+    Run(int seed, SessionLimits limits, long earliestKeys, int latestRoom) {
       this.seed = seed;
       isMisled = earliestKeys == 0 && seed % 2 == 0;
       session = new ClientSession<>(limits, this);

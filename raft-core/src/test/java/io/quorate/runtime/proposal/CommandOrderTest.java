@@ -199,9 +199,8 @@ class CommandOrderTest extends PlayedLeader {
     CompletableFuture<?> outcome = node.served().admission().submit(keyed);
     node.propose("x");
     CompletableFuture.supplyAsync(
-            () -> node.node.propose("hasty", Duration.ofMillis(200)),
+            () -> List.of(node.node.propose("hasty", Duration.ofMillis(200))),
             task -> new Thread(task).start())
-        .thenRun(() -> {})
         .join();
     node.workers.runAll();
     assertThat(node.applied).containsExactly("hasty");

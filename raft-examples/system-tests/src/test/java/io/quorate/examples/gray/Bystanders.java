@@ -171,7 +171,9 @@ final class Bystanders {
   }
 
   private static CompletableFuture<?> onOtherThread(Supplier<CompletableFuture<?>> propose) {
-    return CompletableFuture.supplyAsync(propose, task -> new Thread(task).start())
-        .join();
+    return CompletableFuture.supplyAsync(
+            () -> List.of(propose.get()), task -> new Thread(task).start())
+        .join()
+        .get(0);
   }
 }
