@@ -58,14 +58,14 @@ final class BlockedSenders<C extends ClientSession.Call> {
 
   private boolean isImpatient(C call, long now) {
     // Without the lower limit, a few old answers would let each command pass near its deadline.
-long rest = Math.max(call.deadline() - now, (call.deadline() - call.command().madeAt) / 3);
-return patience.isOverFor(keysOffAt + rest, keysOffAt);
+    long rest = Math.max(call.deadline() - now, (call.deadline() - call.command().madeAt) / 3);
+    return patience.isOverFor(keysOffAt + rest, keysOffAt);
   }
 
   void onKeysOff(RetriedCommand command, long now) {
-// The wait of a retry behind other threads is no sign that the keys were on meanwhile.
-boolean isRepeated = command.lackedKeys && now - command.sentAt <= KeyPatience.NANOS;
-if (!isRepeated && now - keysOffAt > KeyPatience.NANOS) {
+    // The wait of a retry behind other threads is no sign that the keys were on meanwhile.
+    boolean isRepeated = command.lackedKeys && now - command.sentAt <= KeyPatience.NANOS;
+    if (!isRepeated && now - keysOffAt > KeyPatience.NANOS) {
       patience.reset();
     }
     keysOffAt = now;

@@ -107,7 +107,7 @@ public final class ClientSession<C extends ClientSession.Call> {
   }
 
   private void enqueue(C call) {
-chain.add(call);
+    chain.add(call);
     waiting.add(call);
   }
 
@@ -305,9 +305,12 @@ chain.add(call);
       chain.unhold(call);
       command.rest(obstacle, owner.now());
     }
-    boolean lacksKeys = response != null && command.hasKey() && ReasonField.in(response) == FailureReason.KEYS_OFF;
-if (lacksKeys) { blocked.onKeysOff(command, owner.now()); }
-command.lackedKeys = lacksKeys;
+    boolean lacksKeys =
+        response != null && command.hasKey() && ReasonField.in(response) == FailureReason.KEYS_OFF;
+    if (lacksKeys) {
+      blocked.onKeysOff(command, owner.now());
+    }
+    command.lackedKeys = lacksKeys;
     if (isHeld || obstacle != null) {
       sendWaiting();
       return false;

@@ -142,7 +142,6 @@ final class LoadShedding {
    */
   boolean postpones(ClientSession.Call call, long now) {
     return inFlight >= MANY
-        
         && hasQueued(call, now)
         && isOwnBacklog()
         && call.deadline() - now < inFlight * nanosPerResult();
@@ -151,7 +150,9 @@ final class LoadShedding {
   /** Returns whether a short queue was quick, and its pace explains the latency of the long one. */
   private boolean isOwnBacklog() {
     long latency = Math.max(last.nanos, before.nanos);
-return latency >= SLOW_NANOS && unqueuedNanos < latency / 2 && nanosPerResult() <= unqueuedNanos;
+    return latency >= SLOW_NANOS
+        && unqueuedNanos < latency / 2
+        && nanosPerResult() <= unqueuedNanos;
   }
 
   private long nanosPerResult() {
@@ -181,8 +182,8 @@ return latency >= SLOW_NANOS && unqueuedNanos < latency / 2 && nanosPerResult() 
     if (hasQueued(call, now)) {
       // The latency may be due to other callers. New commands find out whether it has fallen.
       forecast = Math.max(forecast, Math.min(last.nanos, before.nanos));
-// Postponed commands have let the queue run short, so its latency says too little.
-forecast = Math.max(forecast, isOwnBacklog() ? inFlight * nanosPerResult() : 0);
+      // Postponed commands have let the queue run short, so its latency says too little.
+      forecast = Math.max(forecast, isOwnBacklog() ? inFlight * nanosPerResult() : 0);
     } else if (inFlight == 0 || now - resultAt >= RECENT_NANOS) {
       return false;
     }

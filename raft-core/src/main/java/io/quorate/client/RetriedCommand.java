@@ -61,9 +61,9 @@ public final class RetriedCommand {
   long retryAt;
 
   /** The last attempt that has ended was refused because the keys are off. */
-boolean lackedKeys;
+  boolean lackedKeys;
 
-/** The command spends that pause in the chain. */
+  /** The command spends that pause in the chain. */
   boolean isResting;
 
   /** The command is being retried, while the later ones of its thread are blocked. */

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.client;
 
-import io.quorate.text.LegacyPhrases;
 import io.quorate.OutcomeUnknownException;
 import io.quorate.RaftException;
 import io.quorate.UnavailableException;
 import io.quorate.client.ClientResponse.Outcome;
+import io.quorate.text.LegacyPhrases;
 
 /**
  * What a remote client knows about the attempts of one request. It decides whether the client
@@ -75,7 +75,10 @@ public final class RetryState {
     return isUnknown;
   }
 
-  /** Returns the failure of a request that can change something, if the client gives it up now. An unknown outcome must not advise a retry, which could apply a command twice. */
+  /**
+   * Returns the failure of a request that can change something, if the client gives it up now. An
+   * unknown outcome must not advise a retry, which could apply a command twice.
+   */
   public RaftException failureOfWrite(String reason) {
     return isUnderWay || isUnknown
         ? new OutcomeUnknownException(reason.replace(LegacyPhrases.TRY_LATER, ""))

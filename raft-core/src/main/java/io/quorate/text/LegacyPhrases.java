@@ -23,9 +23,9 @@ public final class LegacyPhrases {
   public static final String KEY_REUSED = "its idempotency key was used with another command";
 
   /** The end of a refusal by an overloaded server. */
-public static final String TRY_LATER = ": try again later";
+  public static final String TRY_LATER = ": try again later";
 
-/** The beginning of the failure of a command in the log, which clients do not repeat. */
+  /** The beginning of the failure of a command in the log, which clients do not repeat. */
   public static final String NOT_APPLIED = "the state machine could not apply the command: ";
 
   /** A part of the refusal of a command that exceeds the limit of a node. */

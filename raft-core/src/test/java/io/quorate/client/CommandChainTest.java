@@ -299,28 +299,28 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
     pass(9_000);
     pausesAfter(keyed, KEYS_OFF);
     send(keyed);
-pass(600);
-pausesAfter(keyed, KEYS_OFF);
-pass(300);
-expect("keyed", "keyed", "keyed");
+    pass(600);
+    pausesAfter(keyed, KEYS_OFF);
+    pass(300);
+    expect("keyed", "keyed", "keyed");
     succeed(keyed);
     expect("x");
   }
 
   @Test
-@DisplayName("slow commands of other threads do not prolong the wait for the keys")
-void slowBystander() {
-Call slow = addOnOtherThread("slow");
-Call keyed = add("keyed");
-add("x");
-pausesAfter(keyed, KEYS_OFF);
-pass(4_000);
-succeed(slow);
-pausesAfter(keyed, KEYS_OFF);
-expect("slow", "keyed-1", "keyed", "x");
-}
+  @DisplayName("slow commands of other threads do not prolong the wait for the keys")
+  void slowBystander() {
+    Call slow = addOnOtherThread("slow");
+    Call keyed = add("keyed");
+    add("x");
+    pausesAfter(keyed, KEYS_OFF);
+    pass(4_000);
+    succeed(slow);
+    pausesAfter(keyed, KEYS_OFF);
+    expect("slow", "keyed-1", "keyed", "x");
+  }
 
-@Test
+  @Test
   @DisplayName("a long latency alone does not slow down a burst")
   void longLatency() {
     for (int i = 0; i < 2; i++) {

@@ -16,14 +16,14 @@ import org.junit.jupiter.api.Test;
 
 class ReasonFieldTest {
   @Test
-@DisplayName("an unknown outcome does not repeat a server's advice to try again")
-void noAdviceToRetry() {
-RetryState retries = new RetryState();
-retries.onLost();
-assertThat(retries.failureOfWrite("n1 is busy: try again later")).hasMessageEndingWith("busy");
-}
+  @DisplayName("an unknown outcome does not repeat a server's advice to try again")
+  void noAdviceToRetry() {
+    RetryState retries = new RetryState();
+    retries.onLost();
+    assertThat(retries.failureOfWrite("n1 is busy: try again later")).hasMessageEndingWith("busy");
+  }
 
-@Test
+  @Test
   @DisplayName("the codes of the reasons are frozen, and the text beside them decides nothing")
   void codes() {
     List<String> frozen = List.of(

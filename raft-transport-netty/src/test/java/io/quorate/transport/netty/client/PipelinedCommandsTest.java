@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.stream.IntStream;
 import io.quorate.Applied;
 import io.quorate.Codec;
 import io.quorate.CommandFailedException;
@@ -19,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -133,26 +133,28 @@ class PipelinedCommandsTest {
   }
 
   @Test
-@DisplayName("the first commands with keys of a new client do not wait for each other's results")
-void firstKeys() throws IOException {
-cluster.maxKeys = 1000;
-cluster.start();
-RaftNode<Long, Long> leader = cluster.leader();
-leader.proposeOnce("on", 1L).join();
-CompletableFuture<Boolean> gate = new CompletableFuture<>();
-try (RaftClient<Long, Long> client = cluster.client(leader.id())) {
-long before = client.propose(1L).join().index();
-cluster.counters.values().forEach(counter -> counter.beforeApply = gate::join);
-List<CompletableFuture<Applied<Long>>> results = IntStream.range(0, 100).mapToObj(i -> client.proposeOnce("key " + i, 1L)).toList();
-Await.until(() -> leader.status().lastIndex() >= before + results.size());
-gate.complete(true);
-pipeline(results.size(), results::get);
-} finally {
-gate.complete(true);
-}
-}
+  @DisplayName("the first commands with keys of a new client do not wait for each other's results")
+  void firstKeys() throws IOException {
+    cluster.maxKeys = 1000;
+    cluster.start();
+    RaftNode<Long, Long> leader = cluster.leader();
+    leader.proposeOnce("on", 1L).join();
+    CompletableFuture<Boolean> gate = new CompletableFuture<>();
+    try (RaftClient<Long, Long> client = cluster.client(leader.id())) {
+      long before = client.propose(1L).join().index();
+      cluster.counters.values().forEach(counter -> counter.beforeApply = gate::join);
+      List<CompletableFuture<Applied<Long>>> results = IntStream.range(0, 100)
+          .mapToObj(i -> client.proposeOnce("key " + i, 1L))
+          .toList();
+      Await.until(() -> leader.status().lastIndex() >= before + results.size());
+      gate.complete(true);
+      pipeline(results.size(), results::get);
+    } finally {
+      gate.complete(true);
+    }
+  }
 
-@Test
+  @Test
   @DisplayName("commands with idempotency keys keep their order while the keys are switched on")
   void keys() throws IOException {
     cluster.maxKeys = 1000;

@@ -124,11 +124,10 @@ enum ContentionOracle {
       return Verdict.HELD;
     }
     // A client's window, or its wait after a transfer, may have kept the load from the limit.
-return run.plan().entrance().isRemote()
+    return run.plan().entrance().isRemote()
             && peak.entries()
                 <= run.plan().amount() * TimeUnit.NANOSECONDS.toSeconds(Episode.TIMEOUT)
-        ? Verdict.excused(
-            "the backlog of a client rose, but stayed within the request timeout")
+        ? Verdict.excused("the backlog of a client rose, but stayed within the request timeout")
         : Verdict.failed(
             peak.at(),
             "the backlog was " + peak.entries() + ", but under load at most " + admitted);
