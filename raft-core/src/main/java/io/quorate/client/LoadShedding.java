@@ -182,10 +182,12 @@ final class LoadShedding {
     if (hasQueued(call, now)) {
       // The latency may be due to other callers. New commands find out whether it has fallen.
       forecast = Math.max(forecast, Math.min(last.nanos, before.nanos));
-      // Postponed commands have let the queue run short, so its latency says too little.
-      forecast = Math.max(forecast, isOwnBacklog() ? inFlight * nanosPerResult() : 0);
     } else if (inFlight == 0 || now - resultAt >= RECENT_NANOS) {
       return false;
+    }
+    if (isOwnBacklog()) {
+      // Postponed commands have let the queue run short, so its latency says too little.
+      forecast = Math.max(forecast, inFlight * nanosPerResult());
     }
     long margin = Math.min(MAX_GROWTH * forecast, timeout / 4);
     if (call.deadline() - now >= forecast + margin) {

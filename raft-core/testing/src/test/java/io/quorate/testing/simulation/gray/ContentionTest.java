@@ -125,7 +125,7 @@ class ContentionTest {
   @Tag("slow")
   @DisplayName("a trailing follower, and a client after an early transfer, use the capacity")
   void lateCommands() {
-    for (long seed : List.of(2091L, 3117L, 6704L)) {
+    for (long seed : List.of(2091L, 3117L, 6135L, 6704L)) {
       Contention real =
           ContentionRun.play(ContentionPlan.draw(seed), new Timeline(Timeline.Detail.NOTHING));
       assertTellsApart(ContentionOracle.CAPACITY_USED, real, Role.CAUSE, ContentionTest::unknown);
