@@ -21,7 +21,7 @@ jobs:
         pass: >-
           ${{ fromJSON((github.event_name == 'push' || github.event_name == 'pull_request')
           && '["tests", "lint", "site", "slow", "guards", "spring", "benchmark", "browser", "coverage", "samples"]'
-          || '["campaigns", "history", "behaviour", "thorough"]') }}
+          || '["campaigns", "history", "behaviour", "thorough", "fleet"]') }}
     steps:
       - uses: actions/checkout@v7
         with:
