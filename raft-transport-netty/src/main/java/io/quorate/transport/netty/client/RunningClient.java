@@ -18,6 +18,7 @@ import io.quorate.transport.netty.overview.Overview;
 import io.quorate.transport.netty.overview.OverviewRound;
 import io.quorate.transport.netty.overview.RelayRound;
 import io.quorate.transport.netty.route.ClientServers;
+import io.quorate.transport.netty.route.ConnectionKeeper;
 import io.quorate.transport.netty.route.IdentityGuard;
 import io.quorate.transport.netty.route.TargetGroup;
 import io.quorate.transport.netty.settings.NetworkSettings;
@@ -132,7 +133,12 @@ public final class RunningClient {
     dispatcher = new CallDispatcher(sender, timer, retries, hedgeAfter);
     urgentSender = sender.withOwnLinks();
     urgentDispatcher = new CallDispatcher(urgentSender, timer, retries, null);
-    keeper = new ConnectionKeeper(sender, urgentSender, this::hasBacklog, timer);
+    keeper = new ConnectionKeeper(
+        sender.servers(),
+        urgentSender.servers(),
+        sender.newMemberTracker(),
+        this::hasBacklog,
+        timer);
     started = new EventLoopQueue<>(
         network.loop(), this::begin, sender::flush, CallDispatcher::refuseClosed);
   }

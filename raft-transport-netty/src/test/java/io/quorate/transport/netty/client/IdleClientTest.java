@@ -17,6 +17,7 @@ import io.quorate.transport.netty.RaftClient;
 import io.quorate.transport.netty.client.ScriptedServers.Mode;
 import io.quorate.transport.netty.fixtures.FreePorts;
 import io.quorate.transport.netty.fixtures.Patient;
+import io.quorate.transport.netty.route.ConnectionKeeper;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -51,7 +52,12 @@ class IdleClientTest {
       client = new PatientClient(given);
       first = client.sender;
       second = first.withOwnLinks();
-      keeper = new ConnectionKeeper(first, second, now -> hasBacklog, client.timer);
+      keeper = new ConnectionKeeper(
+          first.servers(),
+          second.servers(),
+          first.newMemberTracker(),
+          now -> hasBacklog,
+          client.timer);
     }
 
     void probe(RequestSender lane, NodeAddress server) {

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.transport.netty.client;
+package io.quorate.transport.netty.route;
 
-import io.quorate.transport.netty.route.ClientServers;
-import io.quorate.transport.netty.route.MemberTracker;
 import io.quorate.transport.netty.threads.LoopTimer;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongPredicate;
@@ -12,7 +10,7 @@ import java.util.function.LongPredicate;
  * fault makes a client connect to every server, and a fleet that kept these connections would leave
  * no room for new clients. Confined to the event loop, except for {@link #stop}.
  */
-final class ConnectionKeeper {
+public final class ConnectionKeeper {
   private static final long TICK_MILLIS = 1_000;
 
   /** Time without a request after which a further connection ends. */
@@ -29,17 +27,21 @@ final class ConnectionKeeper {
   private boolean isPlanned;
   private volatile boolean isStopped;
 
-  ConnectionKeeper(
-      RequestSender first, RequestSender second, LongPredicate hasBacklog, LoopTimer timer) {
-    this.firstLane = first.servers();
-    this.secondLane = second.servers();
-    this.members = first.newMemberTracker();
+  public ConnectionKeeper(
+      ClientServers firstLane,
+      ClientServers secondLane,
+      MemberTracker members,
+      LongPredicate hasBacklog,
+      LoopTimer timer) {
+    this.firstLane = firstLane;
+    this.secondLane = secondLane;
+    this.members = members;
     this.hasBacklog = hasBacklog;
     this.timer = timer;
   }
 
   /** Starts the timer unless it runs. Each call of the client does that. */
-  void start() {
+  public void start() {
     if (isPlanned || isStopped) {
       return;
     }
@@ -52,7 +54,7 @@ final class ConnectionKeeper {
   }
 
   /** Leaves the connections alone for ever, because the client watches all servers. */
-  void stop() {
+  public void stop() {
     isStopped = true;
   }
 
@@ -64,7 +66,7 @@ final class ConnectionKeeper {
     }
   }
 
-  void check(long now) {
+  public void check(long now) {
     firstLane.link(firstLane.current()).keepUntil(now);
     if (hasBacklog.test(now)) {
       secondLane.link(secondLane.current()).keepUntil(now + SECOND_LANE_NANOS);
