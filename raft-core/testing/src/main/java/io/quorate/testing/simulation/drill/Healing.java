@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +52,7 @@ public final class Healing<C, R, S extends StateMachine<C, R>> {
     raiseVersion(cluster);
     ResidentHost<C, R, S> residents = world.residents();
     if (residents != null) {
+      raiseVersionOnceAnnounced(cluster);
       residents.drill(); // The other drills need a cluster without requests.
       return;
     }
@@ -88,6 +90,17 @@ public final class Healing<C, R, S extends StateMachine<C, R>> {
       cluster.awaitAgreement();
       cluster.awaitCommit();
       cluster.awaitAgreement();
+    }
+  }
+
+  /** Many restarted members can need longer to announce their versions than a change waits. */
+  private void raiseVersionOnceAnnounced(HealthyCluster<C, R, S> cluster) {
+    int needed = cluster.leader().machine().hooks().neededClusterVersion();
+    if (cluster.configuration().version() < needed) {
+      world.runUntil(() -> false, TimeUnit.SECONDS.toNanos(2));
+      cluster.awaitLeader();
+      cluster.awaitAgreement();
+      raiseVersion(cluster);
     }
   }
 
