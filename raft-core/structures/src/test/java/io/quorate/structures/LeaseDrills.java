@@ -50,7 +50,9 @@ record LeaseDrills(
     } else {
       theEntriesOfEndedProcessesAreGone();
     }
-    if (hasRoomForSessions(settings) && !host.hasUndoneCommands()) {
+    if (host.isVersionBlocked(3)) {
+      host.count("no registrations, because a dead member blocks their version");
+    } else if (hasRoomForSessions(settings) && !host.hasUndoneCommands()) {
       new OutageDrill(host, oracle, running()).run(random);
     }
   }

@@ -4,6 +4,7 @@ package io.quorate.testing.simulation.world;
 import io.quorate.Applied;
 import io.quorate.StateMachine;
 import io.quorate.model.Bytes;
+import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import io.quorate.testing.Workload;
@@ -91,6 +92,18 @@ public final class ResidentHost<C, R, S extends StateMachine<C, R>> {
   public @Nullable S leaderState() {
     Incarnation<C, R, S> leader = world.group().leader();
     return leader == null ? null : leader.machine().machine();
+  }
+
+  /** Returns whether a member stays down without having announced this version. */
+  public boolean isVersionBlocked(int version) {
+    Incarnation<C, R, S> leader = world.group().leader();
+    if (leader == null) {
+      return false;
+    }
+    ClusterConfiguration members = leader.node().status().configuration();
+    return members.version() < version
+        && settings().stayDown().stream()
+            .anyMatch(id -> members.isMember(id) && members.member(id).version() < version);
   }
 
   /** Returns whether the server of this process believes that it leads. */
