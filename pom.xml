@@ -73,6 +73,7 @@
     <spring-boot-3.version>3.5.16</spring-boot-3.version>
     <spring-boot-4.version>4.2.1</spring-boot-4.version>
     <picocli.version>4.7.7</picocli.version>
+    <shedlock.version>7.9.0</shedlock.version>
 
     <!-- tests -->
     <assertj.version>3.27.7</assertj.version>

@@ -36,7 +36,7 @@
     <dependency>
       <groupId>net.javacrumbs.shedlock</groupId>
       <artifactId>shedlock-core</artifactId>
-      <version>7.9.0</version>
+      <version>${shedlock.version}</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -20,7 +20,6 @@
     <forkCount>1</forkCount>
     <!-- The profiles below add the tests on Boot 4. -->
     <boot-4.phase>none</boot-4.phase>
-    <shedlock.version>7.9.0</shedlock.version>
   </properties>
 
   <dependencyManagement>

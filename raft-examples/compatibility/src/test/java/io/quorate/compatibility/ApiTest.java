@@ -94,7 +94,7 @@ class ApiTest {
 
   @ParameterizedTest(name = "{0} of {1}")
   @MethodSource("recent")
-  @DisplayName("a published module keeps the API of the last two releases")
+  @DisplayName("a published module keeps the API of the last release")
   void keepsApi(String module, ReleaseRow release, @TempDir Path scratch) throws Exception {
     String member = requireNonNull(MODULES.get(module));
     // The jars of a release do not include Spring.
