@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  *       only if it is idempotent or has a {@linkplain RaftNode#proposeOnce key}, and not if it
  *       {@linkplain OutcomeUnknownException#isHandled was handled}.
  *   <li>{@link CommandFailedException}: Your codec or state machine has refused the command, so a
- *       retry is useless.
+ *       retry is useless unless the cause is an {@code OutOfMemoryError}.
  *   <li>{@link NotLeaderException}, {@link UnavailableException}, {@link OverloadedException},
  *       {@link NodeStoppedException} and {@link LeadershipEndedException}: The command was not
  *       applied and never will be, so a retry is safe.
