@@ -51,12 +51,7 @@ final class JobElection {
     if (isTrainingRun) {
       return () -> false;
     }
-    if (isEmbedded(structures)) {
-      throw SetupException.contradiction(
-          ClientMode.SERVERS,
-          "a Structures bean with a node of its own",
-          "the instances must elect their leader on those servers");
-    }
+    requireRemote(structures);
     String name = name();
     LeaderElection election = structures.election(name);
     if (election == null) { // A mock has none.
@@ -79,6 +74,29 @@ final class JobElection {
       }
     });
     return candidate::isLeader;
+  }
+
+  /** Refuses structures that each instance has for itself, because they would guard no job. */
+  void requireRemote(Structures structures) {
+    if (!isTrainingRun && isEmbedded(structures)) {
+      throw SetupException.contradiction(
+          ClientMode.SERVERS,
+          "a Structures bean with a node of its own",
+          "the instances must guard their jobs on those servers");
+    }
+  }
+
+  /** Lets a missing name stop the start of an instance that may campaign later. */
+  void requireName() {
+    if (!isTrainingRun) {
+      String unused = name();
+    }
+  }
+
+  void warnOfUnscheduledJobs() {
+    LOG.warn(
+        "This instance campaigns without @EnableScheduling, so no scheduled @LeaderOnly method runs anywhere while it leads. Give it another {}.",
+        APPLICATION);
   }
 
   private static boolean isEmbedded(Structures structures) {

@@ -63,7 +63,7 @@ final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
   LeaderOnlyPostProcessor(ConfigurableListableBeanFactory beans, CreatedBeans created) {
     this.beans = beans;
     this.created = created;
-    leadership = SingletonSupplier.of(() -> findLeadership(beans));
+    leadership = SingletonSupplier.of(this::findLeadership);
     MethodInterceptor skip = call -> {
       boolean isRecorded = IS_RECORDED.get() != null;
       IS_RECORDED.remove(); // The methods that the job calls are guarded again.
@@ -108,9 +108,14 @@ final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
     return found.contains("") ? List.of() : found;
   }
 
-  private static BooleanSupplier findLeadership(BeanFactory beans) {
+  private BooleanSupplier findLeadership() {
     JobElection election = beans.getBeanProvider(JobElection.class).getIfAvailable();
     if (election != null) {
+      if (!hasScheduling()
+          && guardedMethods()
+              .anyMatch(method -> !LeaderOnlyChecks.schedules(method).isEmpty())) {
+        election.warnOfUnscheduledJobs();
+      }
       return election.join(beans.getBean(Structures.class));
     }
     RaftNode<?, ?> node = findNode(beans);
@@ -154,6 +159,8 @@ final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
     JobElection election = beans.getBeanProvider(JobElection.class).getIfAvailable();
     if (election == null ? !used.isEmpty() : shouldCampaign()) {
       var unused = leadership.get(); // After a mistake, the start fails instead of each call.
+    } else if (election != null && !used.isEmpty()) {
+      election.requireName();
     }
   }
 
@@ -162,15 +169,22 @@ final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
    * count, because a campaign that began with their first call would skip that call.
    */
   private boolean shouldCampaign() {
-    boolean schedules =
-        beans.getBeanNamesForType(ScheduledAnnotationBeanPostProcessor.class, true, false).length
-            > 0;
+    return guardedMethods()
+        .anyMatch(
+            method -> hasScheduling() || LeaderOnlyChecks.schedules(method).isEmpty());
+  }
+
+  private boolean hasScheduling() {
+    return beans.getBeanNamesForType(ScheduledAnnotationBeanPostProcessor.class, true, false).length
+        > 0;
+  }
+
+  private Stream<Method> guardedMethods() {
     Stream<Method> ofLazyBeans = Arrays.stream(beans.getBeanNamesForType(Object.class, true, false))
         .filter(name -> !beans.containsSingleton(name))
         .flatMap(name -> Stream.ofNullable(beans.getType(name, false)))
         .flatMap(type -> guarded(type).stream());
-    return Stream.concat(used.stream(), ofLazyBeans)
-        .anyMatch(method -> schedules || LeaderOnlyChecks.schedules(method).isEmpty());
+    return Stream.concat(used.stream(), ofLazyBeans);
   }
 
   @Override

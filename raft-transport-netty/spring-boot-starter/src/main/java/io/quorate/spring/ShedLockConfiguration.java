@@ -36,7 +36,9 @@ final class ShedLockConfiguration {
   @Bean
   @Fallback
   @Lazy(false)
-  ExtensibleLockProvider quorateLockProvider(Optional<Structures> structures) {
+  ExtensibleLockProvider quorateLockProvider(
+      Optional<Structures> structures, Optional<JobElection> ofClient) {
+    ofClient.ifPresent(election -> structures.ifPresent(election::requireRemote));
     return new StructuresLockProvider(structures.orElseThrow(() -> SetupException.contradiction(
         StarterSettings.SHEDLOCK + "=true",
         StarterSettings.STRUCTURES + "=false",

@@ -126,6 +126,27 @@ class ClientSettingsTest {
   }
 
   @Test
+  void aClientDoesNotLockInStructuresOfItsOwnServer() {
+    assertThatThrownBy(() -> fleet.client(List.of(Embedded.class), "quorate.shedlock.enabled=true"))
+        .hasStackTraceContaining("quorate.client.servers contradicts a Structures bean");
+  }
+
+  @Test
+  void aClientWithoutSchedulingNeedsAName() {
+    assertThatThrownBy(
+            () -> fleet.client(List.of(ClientModeTest.Hourly.class), "spring.application.name="))
+        .hasStackTraceContaining("needs spring.application.name");
+  }
+
+  @Test
+  void aClientWithoutSchedulingWarnsWhenItCampaigns() throws IOException {
+    var guard =
+        fleet.client(List.of(ClientModeTest.Hourly.class)).getBean(LeaderOnlyPostProcessor.class);
+    assertThat(Warnings.during(LeaderOnly.class, () -> assertThat(guard.leads()).isFalse()))
+        .anyMatch(warning -> warning.contains("@EnableScheduling"));
+  }
+
+  @Test
   void theStarterCanBeOffOnlyInAClientWithoutJobs() {
     assertThat(ImportCandidates.load(AutoConfiguration.class, null))
         .contains(DisabledClientCheck.class.getName());
