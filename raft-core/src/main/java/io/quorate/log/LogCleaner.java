@@ -246,7 +246,11 @@ final class LogCleaner {
     hasCopiedSinceStep = false;
     if (cut > segments.newest() && waiting.isEmpty()) {
       segments.rollToFree();
-    } else if (cut > segments.newest()) {
+    }
+    // A very large state has no spare file, and the space for one may come only with this segment.
+    boolean hasSpace =
+        CleaningCutoff.spareBytes(segments.capacity()) <= segments.room().availableBytes();
+    if (cut > segments.newest() && (hasSpace || !waiting.isEmpty())) {
       segments.roll();
     }
     if (waiting.isEmpty()) {

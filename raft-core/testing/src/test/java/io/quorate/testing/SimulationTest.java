@@ -96,6 +96,8 @@ class SimulationTest {
   @ValueSource(
       longs = {
         165, // The spare file for a large state could keep a small disk full.
+        189, // Without a spare file, only a new segment frees the disk for a large state.
+        345, // The same, after the rescue file has freed only a part of the segments.
         7_308_161 // A follower could be cut off before its leaders have heard it.
       })
   void rareSeedWithLoad(long seed) {
