@@ -77,9 +77,7 @@ final class BatchWriter {
   boolean copy(Map<GroupId, List<LogEntry>> pieces) throws IOException {
     long bytes = pieces.values().stream().mapToLong(EntryBlock::estimatedBytes).sum();
     if (segments.room().wasFull()) {
-      bytes += pieces.keySet().stream()
-          .mapToLong(group -> index.state(group).remaining())
-          .sum();
+      bytes += pieces.keySet().stream().mapToLong(index::stateBytes).sum();
     }
     if (!segments.makeRoom(bytes, pieces.size())) {
       return false;

@@ -246,14 +246,11 @@ final class LogCleaner {
     hasCopiedSinceStep = false;
     if (cut > segments.newest() && waiting.isEmpty()) {
       segments.rollToFree();
-    }
-    // A very large state has no spare file, and the space for one may come only with this segment.
-    boolean hasSpace =
-        CleaningCutoff.spareBytes(segments.capacity()) <= segments.room().availableBytes();
-    if (cut > segments.newest() && (hasSpace || !waiting.isEmpty())) {
+    } else if (cut > segments.newest()) {
       segments.roll();
     }
-    if (waiting.isEmpty()) {
+    // A cycle that has found no space for its segment is not futile, because space may come.
+    if (waiting.isEmpty() && cut <= segments.newest()) {
       end();
     }
   }

@@ -330,9 +330,11 @@ final class Segments implements AutoCloseable {
     if (!prepareRoll()) {
       return;
     }
+    // A very large state has no spare file, and the space for one may come only with this segment.
+    boolean fitsState = CleaningCutoff.spareBytes(segmentBytes) <= room.availableBytes();
     if (canRescue()) {
       continueIn(start(rescue, isKept));
-    } else if (hasSpaceToRoll() && spare.provideForSegment()) {
+    } else if ((hasSpaceToRoll() || fitsState) && spare.provideForSegment()) {
       continueIn(start(free, isKept));
     }
   }
@@ -381,6 +383,8 @@ final class Segments implements AutoCloseable {
   void openPostponed() throws IOException {
     if (lacksDescriptors() && hasSpaceToRoll()) {
       roll();
+    } else if (lacksDescriptors() && index.firstSegment(Long.MAX_VALUE) > newest) {
+      rollToFree();
     } else {
       spare.ensureIfOwed();
     }

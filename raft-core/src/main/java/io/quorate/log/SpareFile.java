@@ -145,13 +145,22 @@ final class SpareFile {
     }
   }
 
-  /** Gives a full disk the space back that the spare file takes without need. */
+  /** Gives a full disk the space back that both files take without need. */
   void shrinkIfFull() throws IOException {
+    shrinkIfFull(free);
+    shrinkIfFull(rescue);
+    boolean isOutgrown = !rescue.hasSpare() && !isStateSmall();
+    if (room.wasFull() && isOutgrown && missing.isInPlace() && rescue.deleteAllBut(0)) {
+      room.onSegmentsFreed();
+    }
+  }
+
+  private void shrinkIfFull(FreeFiles list) throws IOException {
     if (room.wasFull()
-        && free.hasLargeSpare()
-        && room.hasSpaceFor(free.bytesToShrink())
+        && list.hasLargeSpare()
+        && room.hasSpaceFor(list.bytesToShrink())
         && missing.isInPlace()
-        && free.shrink(spareName())) {
+        && list.shrink(spareName())) {
       room.onSegmentsFreed();
     }
   }

@@ -6,9 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.log.FaultyDisk.Crash;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
+import io.quorate.model.ClusterNumber;
 import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;
+import io.quorate.model.Fork;
 import io.quorate.model.GroupId;
+import io.quorate.model.HardState;
 import io.quorate.model.LogEntry;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.spi.LogWrite;
@@ -73,6 +76,14 @@ final class CheckedLog {
   void compact(GroupId group, long index) throws IOException {
     write(LogWrite.base(
         group, new SnapshotMetadata(new EntryId(index, 1), ClusterConfiguration.EMPTY, 0)));
+  }
+
+  /** Gives a group a hard state of about this size. */
+  void setStateBytes(GroupId group, int bytes) throws IOException {
+    List<Long> leftOut = LongStream.rangeClosed(1, bytes / Long.BYTES).boxed().toList();
+    HardState state =
+        new HardState(1, null, 0, 0, 0, 0, leftOut, ClusterNumber.UNKNOWN, Fork.NONE, 0);
+    write(new LogWrite(group, state, null, 0, List.of()));
   }
 
   private void write(LogWrite write) throws IOException {

@@ -6,6 +6,7 @@ import static io.quorate.log.CheckedLog.SEGMENT;
 import static io.quorate.log.CheckedLog.SMALL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.log.files.SegmentName;
 import java.io.IOException;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.DisplayName;
@@ -140,13 +141,102 @@ class DeadSegmentsTest {
   void withoutSpareFiles() throws IOException {
     CheckedLog log = new CheckedLog(1);
     grow(log);
-    log.disk.files().keySet().removeIf(name -> name.startsWith("0".repeat(16)));
-    FaultyDisk disk = FaultyDisk.with(log.disk.files(), new SplittableRandom(1));
+    FaultyDisk disk = copyWithoutSpareFiles(log);
     disk.reserve(RESERVE);
     disk.limitTotalBytes(disk.usedBytes() + SEGMENT / 8);
     SegmentLog upgraded = SegmentLog.open(disk.start(), SEGMENT);
     upgraded.remove(LARGE);
     assertThat(upgraded.hasRoom()).isTrue();
+  }
+
+  private static FaultyDisk copyWithoutSpareFiles(CheckedLog log) {
+    log.disk.files().keySet().removeIf(name -> name.startsWith("0".repeat(16)));
+    return FaultyDisk.with(log.disk.files(), new SplittableRandom(1));
+  }
+
+  @Test
+  @DisplayName("an empty log that had no space for a new segment tries again without a write")
+  void spaceComesLater() throws IOException {
+    CheckedLog log = new CheckedLog(1);
+    log.append(LARGE, 1, SEGMENT * 3 / 4);
+    log.compact(LARGE, 1);
+    FaultyDisk disk = copyWithoutSpareFiles(log);
+    disk.limitTotalBytes(disk.usedBytes());
+    SegmentLog upgraded = SegmentLog.open(disk.start(), SEGMENT);
+    upgraded.reclaimSpace();
+
+    disk.limitTotalBytes(disk.usedBytes() + 2 * SEGMENT);
+    assertThat(upgraded.hasRoom()).isFalse();
+    upgraded.reclaimSpace();
+
+    assertThat(upgraded.hasRoom()).isTrue();
+  }
+
+  @Test
+  @DisplayName("a full disk gets back the space of both files for a state that has shrunk")
+  void stateShrinks() throws IOException {
+    CheckedLog.crashEverywhere(
+        log -> {
+          grow(log);
+          log.setStateBytes(SMALL, SEGMENT / 4);
+          log.append(LARGE, 1, SEGMENT / 64);
+          log.remove(SMALL);
+          log.append(LARGE, 1, SEGMENT / 64);
+        },
+        log -> {
+          fillDisk(log, SEGMENT / 2);
+          log.reclaim();
+        },
+        log -> {
+          log.reclaim();
+          assertThat(spareBytes(log)).isLessThan(SEGMENT / 4);
+        });
+  }
+
+  private static long spareBytes(CheckedLog log) {
+    return BusyGroups.segments(log.disk).stream()
+        .filter(file -> file.number() == 0)
+        .map(SegmentName::toString)
+        .mapToLong(name -> log.disk.file(name).bytes().length)
+        .sum();
+  }
+
+  @Test
+  @DisplayName("a full disk gets back the space of a rescue file that the state has outgrown")
+  void stateGrows() throws IOException {
+    CheckedLog log = new CheckedLog(1);
+    grow(log);
+    log.setStateBytes(SMALL, SEGMENT / 16);
+    fillDisk(log, SEGMENT * 3 / 2);
+    log.setStateBytes(SMALL, SEGMENT / 2);
+    long before = spareBytes(log);
+
+    log.reclaim();
+
+    assertThat(spareBytes(log)).isLessThan(before - SEGMENT / 8);
+    log.recover();
+  }
+
+  @Test
+  @DisplayName("an empty log takes its rescue file once descriptors are free again")
+  void descriptorsComeLater() throws IOException {
+    for (int granted = 0; granted < 6; granted++) {
+      CheckedLog log = new CheckedLog(1);
+      log.append(LARGE, 1, SEGMENT * 3 / 4);
+      log.compact(LARGE, 1);
+      log.disk.files().remove(BusyGroups.segments(log.disk).get(0).toString());
+      FaultyDisk disk = FaultyDisk.with(log.disk.files(), new SplittableRandom(1));
+      disk.limitTotalBytes(disk.usedBytes());
+      SegmentLog full = SegmentLog.open(disk.start(), SEGMENT);
+      int[] left = {granted};
+      disk.lackDescriptors(() -> left[0]-- <= 0);
+      full.reclaimSpace();
+
+      disk.lackDescriptors(() -> false);
+      full.reclaimSpace();
+
+      assertThat(BusyGroups.segments(disk)).anyMatch(file -> file.number() == 2);
+    }
   }
 
   @Test

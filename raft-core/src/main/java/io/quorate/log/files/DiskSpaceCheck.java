@@ -59,7 +59,7 @@ public final class DiskSpaceCheck {
   public void checkSpace() throws IOException {
     long needed = neededBytes();
     usableBytes = files.usableBytes() - reservedBytes;
-    if (usableBytes < needed && free.deleteAllButOne()) {
+    if (usableBytes < needed && free.deleteAllBut(1)) {
       usableBytes = files.usableBytes() - reservedBytes;
     }
     full = usableBytes < needed;

@@ -198,7 +198,7 @@ public final class FreeFiles {
 
   /** Replaces all files with a small spare file. Returns false if it cannot be created. */
   public boolean shrink(SegmentName spare) throws IOException {
-    return createSpare(spare) && deleteAllButOne();
+    return createSpare(spare) && deleteAllBut(1);
   }
 
   /** Forgets the files that somebody else has deleted. */
@@ -213,13 +213,13 @@ public final class FreeFiles {
     return bytesOfSpare() > stateBytes;
   }
 
-  /** Deletes all files except the spare file. Returns whether there were any. */
-  boolean deleteAllButOne() throws IOException {
-    boolean any = free.size() > 1;
+  /** Deletes all files except so many of the last ones. Returns whether there were any. */
+  public boolean deleteAllBut(int kept) throws IOException {
+    boolean any = free.size() > kept;
     while (deleteNext()) {
       any = true;
     }
-    while (free.size() > 1) {
+    while (free.size() > kept) {
       files.delete(free.removeFirst().name.toString());
     }
     countSurplus();
@@ -232,7 +232,7 @@ public final class FreeFiles {
         .sum();
   }
 
-  /** Returns the space that {@link #deleteAllButOne} would free. Any thread may call this. */
+  /** Returns the space of all files except the spare file. Any thread may call this. */
   long surplusBytes() {
     return surplusBytes;
   }

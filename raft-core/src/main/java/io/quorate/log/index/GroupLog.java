@@ -5,6 +5,7 @@ import io.quorate.log.format.Position;
 import io.quorate.log.format.StateFormat;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.RecoveredLog;
+import io.quorate.spi.HardStateFormat;
 import io.quorate.spi.LogOutline;
 import io.quorate.spi.LogWrite;
 import java.nio.ByteBuffer;
@@ -157,7 +158,7 @@ public final class GroupLog {
       removeEntries(LogOutline.after(
           log, new LogWrite(write.group(), null, write.base(), write.truncateFrom(), List.of())));
     }
-    if (write.hardState() != null
+    if (HardStateFormat.size(after.hardState()) != HardStateFormat.size(log.hardState())
         || write.base() != null
         || write.truncateFrom() > 0
         || after.termStarts().size() != log.termStarts().size()

@@ -87,6 +87,11 @@ public final class LogIndex {
     return of(group).state();
   }
 
+  /** Returns the size of {@link #state}. */
+  public synchronized long stateBytes(GroupId group) {
+    return of(group).stateBytes();
+  }
+
   /** Returns the size of the records with the states and the facts of all groups. */
   public synchronized long stateBytes() {
     long bytes = 0;
