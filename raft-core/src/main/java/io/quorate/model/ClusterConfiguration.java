@@ -208,7 +208,9 @@ public record ClusterConfiguration(
 
   /** Returns all members, sorted. */
   public List<NodeId> members() {
-    return List.copyOf(union(voters, outgoingVoters, learners));
+    return outgoingVoters.isEmpty() && learners.isEmpty()
+        ? voters
+        : List.copyOf(union(voters, outgoingVoters, learners));
   }
 
   private static TreeSet<NodeId> union(List<NodeId> one, List<NodeId> two, List<NodeId> three) {

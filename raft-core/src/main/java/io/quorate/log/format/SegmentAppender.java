@@ -13,6 +13,9 @@ import java.nio.ByteBuffer;
  * <p>A sync is much faster if the file system need not allocate blocks for the written bytes. A
  * file that was used before has these blocks. In a new file, a small batch that needs a new block
  * takes zeros with it, so that the following batches find their blocks.
+ *
+ * <p>The blocks of a used file may have left the page cache, and the system would read a block
+ * before it changes a part of it. So a batch that enters such a block fills it up with zeros.
  */
 public final class SegmentAppender implements AutoCloseable {
   private static final int ZEROS_AHEAD = 256 << 10;
@@ -24,6 +27,10 @@ public final class SegmentAppender implements AutoCloseable {
   private final OpenLogFile file;
   private final RecordWriter writer;
   private final long capacity;
+
+  /** Size that the file had when it was opened. */
+  private final long oldBytes;
+
   private long end;
   private long allocated;
 
@@ -40,7 +47,8 @@ public final class SegmentAppender implements AutoCloseable {
     this.writer = writer;
     this.capacity = capacity;
     this.end = end;
-    this.allocated = file.size();
+    this.oldBytes = file.size();
+    this.allocated = oldBytes;
   }
 
   /** Returns the offset of the next batch. */
@@ -92,11 +100,17 @@ public final class SegmentAppender implements AutoCloseable {
     long next = writer.offset();
     if (next > allocated && next - end <= SMALL_BATCH_BYTES) {
       writer.putZeros(zerosAfter(next));
+    } else if (endOfBlock(next) > endOfBlock(end) && endOfBlock(next) <= oldBytes) {
+      writer.putZeros((int) (endOfBlock(next) - next));
     }
     allocated = Math.max(allocated, writer.offset());
     writer.flush();
     file.sync();
     end = next;
+  }
+
+  private static long endOfBlock(long offset) {
+    return offset + Math.floorMod(-offset, BLOCK_BYTES);
   }
 
   /** Writes and syncs a part of the file again, without changing it. */
