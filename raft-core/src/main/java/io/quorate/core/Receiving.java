@@ -50,8 +50,7 @@ record Receiving(
     if (!message.to().equals(state.self) || !message.group().equals(state.logId.group())) {
       throw new ProtocolViolation("a message for another server: " + message);
     }
-    // The news of a replacement says nothing but its term.
-    if (message instanceof ExtensionMessage extension && !WaitMessage.overtakes(message)) {
+    if (message instanceof ExtensionMessage extension && !WaitMessage.isReplacement(message)) {
       receiveCheck(extension);
       return;
     }
@@ -190,7 +189,7 @@ record Receiving(
       appending.onCopiedEntries(answer);
     } else if (message instanceof TimeoutNow request) {
       election.onTimeoutNow(request);
-    } else if (!WaitMessage.overtakes(message)) {
+    } else if (!WaitMessage.isReplacement(message)) {
       // The driver assembles the chunks of a snapshot, and passes on the whole snapshot.
       throw new IllegalArgumentException("no part of the core handles " + message);
     }

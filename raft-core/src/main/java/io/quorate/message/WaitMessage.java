@@ -74,8 +74,8 @@ public record WaitMessage(Signal type, long askedAt, long lastIndex) {
     return null;
   }
 
-  /** Returns whether a message is of use only if it passes those that clog a link. */
-  public static boolean overtakes(Message message) {
+  /** Returns whether a message is {@link Signal#REPLACED}, which says nothing but its term. */
+  public static boolean isReplacement(Message message) {
     return message instanceof ExtensionMessage extension
         && extension.kind() == Signal.REPLACED.kind;
   }

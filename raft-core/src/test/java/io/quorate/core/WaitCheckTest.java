@@ -147,7 +147,7 @@ class WaitCheckTest {
   private boolean tellsFormerLeader() {
     server.receiveAppend(C, 1, EntryId.NONE, 0);
     return only(Effect.SendCheck.class, server.settle()).stream()
-        .anyMatch(check -> WaitMessage.overtakes(check.message()));
+        .anyMatch(check -> WaitMessage.isReplacement(check.message()));
   }
 
   @Test

@@ -86,7 +86,7 @@ public final class ThrottledLink {
   /** Queues a message. Returns false if there is no room for it. */
   boolean add(Message message) {
     Connection connection =
-        message instanceof SnapshotChunk || WaitMessage.overtakes(message) ? chunks : consensus;
+        message instanceof SnapshotChunk || WaitMessage.isReplacement(message) ? chunks : consensus;
     if (connection.waitingBytes >= MAX_WAITING_BYTES && size(message) > HEADER_BYTES) {
       return false;
     }
