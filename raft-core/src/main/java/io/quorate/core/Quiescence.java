@@ -154,13 +154,17 @@ final class Quiescence {
   /** Ends the quiescence. If it has not begun yet, the followers must agree to it again. */
   private void wake(Leader leader) {
     if (isQuiescent) {
-      // The followers had no heartbeats to answer, but those that run can still answer.
-      leader.followers.stream()
-          .filter(follower -> !lost.contains(follower.id))
-          .forEach(follower -> follower.contact.onAnswer(state.now));
+      presumeAnswers(leader, state.now);
       leader.resume(state);
     }
     end();
+  }
+
+  /** Counts the followers that run as heard at this time, because they had nothing to answer. */
+  private void presumeAnswers(Leader leader, long time) {
+    leader.followers.stream()
+        .filter(follower -> !lost.contains(follower.id))
+        .forEach(follower -> follower.contact.onAnswer(Math.max(time, follower.contact.heardAt())));
   }
 
   private void end() {
@@ -181,11 +185,7 @@ final class Quiescence {
     members.forEach(returned::remove);
     if (isQuiescent && state.role instanceof Leader leader) {
       // Their silence begins with the last heartbeat of their servers, not with the last command.
-      long heardAt = state.now - state.options.electionTimeout();
-      leader.followers.stream()
-          .filter(follower -> !lost.contains(follower.id))
-          .forEach(
-              follower -> follower.contact.onAnswer(Math.max(heardAt, follower.contact.heardAt())));
+      presumeAnswers(leader, state.now - state.options.electionTimeout());
     }
     transfer.onMembersLost(members);
     lost = members;
