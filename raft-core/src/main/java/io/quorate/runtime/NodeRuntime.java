@@ -175,11 +175,10 @@ final class NodeRuntime<C, R> {
     @Override
     public void flushed(long now, List<Effect> effects, RaftCore core) {
       if (!isDone) {
-        CoreStatus status = core.status();
         if (effects.stream().anyMatch(Effect.ConfigurationChanged.class::isInstance)) {
-          waiting.onConfiguration(group, status);
+          waiting.onConfiguration(group, core.status());
         }
-        if (status.leader() != null && !status.configuration().isEmpty()) {
+        if (core.leader() != null && !core.status().configuration().isEmpty()) {
           isDone = true;
           waiting.onLeader(group);
         }
