@@ -21,7 +21,8 @@ abstract class DraftSink extends SnapshotSink {
   /** Size of the content when the last sync began. */
   private long synced;
 
-  DraftSink(SnapshotDirectory directory, Draft draft, long contentOffset, long synced, long syncBytes) {
+  DraftSink(
+      SnapshotDirectory directory, Draft draft, long contentOffset, long synced, long syncBytes) {
     this.directory = directory;
     this.draft = draft;
     this.syncs = directory.newBackgroundSync();

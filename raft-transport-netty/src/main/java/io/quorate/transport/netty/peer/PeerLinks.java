@@ -17,7 +17,9 @@ import java.util.List;
  */
 public record PeerLinks(OutgoingLink consensus, OutgoingLink bulk) {
   OutgoingLink linkFor(Message message) {
-    return message instanceof SnapshotChunk || WaitMessage.isReplacement(message) ? bulk : consensus;
+    return message instanceof SnapshotChunk || WaitMessage.isReplacement(message)
+        ? bulk
+        : consensus;
   }
 
   /** Changes the addresses of the server; see {@link OutgoingLink#moveTo}. */
