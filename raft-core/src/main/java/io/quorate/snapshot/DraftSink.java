@@ -31,7 +31,7 @@ abstract class DraftSink extends SnapshotSink {
     this.syncBytes = syncBytes;
   }
 
-  /** Returns the sync of this range of the content, whose end may still be in the buffer. */
+  /** Runs before the buffer is written, and returns the sync of this range of the content. */
   abstract BackgroundSync.Sync prepareSync(long from, long to) throws IOException;
 
   /** Writes all that the file still lacks, and returns its header. */
