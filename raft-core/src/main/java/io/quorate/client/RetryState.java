@@ -80,8 +80,9 @@ public final class RetryState {
    * unknown outcome must not advise a retry, which could apply a command twice.
    */
   public RaftException failureOfWrite(String reason) {
+    String retry = LegacyPhrases.TRY_LATER;
     return isUnderWay || isUnknown
-        ? new OutcomeUnknownException(reason.replace(LegacyPhrases.TRY_LATER, ""))
+        ? new OutcomeUnknownException(reason.replace(retry + ", or ", ": ").replace(retry, ""))
         : new UnavailableException(reason);
   }
 }
