@@ -80,6 +80,24 @@ final class ClientMode {
         .orElseGet(() -> RemoteStructures.connect(cluster, client));
   }
 
+  /** Refuses structures that each instance has for itself, because they would guard no job. */
+  static void requireRemote(Structures structures) {
+    if (isEmbedded(structures)) {
+      throw SetupException.contradiction(
+          SERVERS,
+          "a Structures bean with a node of its own",
+          "the instances must guard their jobs on those servers");
+    }
+  }
+
+  private static boolean isEmbedded(Structures structures) {
+    try {
+      return structures.node() != null;
+    } catch (IllegalStateException remote) {
+      return false;
+    }
+  }
+
   private static Map<String, String> follow(
       SslBundles bundles, String name, TemporaryDirectory temporary) throws IOException {
     if (!temporary.tryToCreate()) {

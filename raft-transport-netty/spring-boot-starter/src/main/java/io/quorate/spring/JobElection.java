@@ -51,7 +51,7 @@ final class JobElection {
     if (isTrainingRun) {
       return () -> false;
     }
-    requireRemote(structures);
+    ClientMode.requireRemote(structures);
     String name = name();
     LeaderElection election = structures.election(name);
     if (election == null) { // A mock has none.
@@ -76,16 +76,6 @@ final class JobElection {
     return candidate::isLeader;
   }
 
-  /** Refuses structures that each instance has for itself, because they would guard no job. */
-  void requireRemote(Structures structures) {
-    if (!isTrainingRun && isEmbedded(structures)) {
-      throw SetupException.contradiction(
-          ClientMode.SERVERS,
-          "a Structures bean with a node of its own",
-          "the instances must guard their jobs on those servers");
-    }
-  }
-
   /** Lets a missing name stop the start of an instance that may campaign later. */
   void requireName() {
     if (!isTrainingRun) {
@@ -97,13 +87,5 @@ final class JobElection {
     LOG.warn(
         "This instance campaigns without @EnableScheduling, so no scheduled @LeaderOnly method runs anywhere while it leads. Give it another {}.",
         APPLICATION);
-  }
-
-  private static boolean isEmbedded(Structures structures) {
-    try {
-      return structures.node() != null;
-    } catch (IllegalStateException remote) {
-      return false;
-    }
   }
 }

@@ -37,8 +37,10 @@ final class ShedLockConfiguration {
   @Fallback
   @Lazy(false)
   ExtensibleLockProvider quorateLockProvider(
-      Optional<Structures> structures, Optional<JobElection> ofClient) {
-    ofClient.ifPresent(election -> structures.ifPresent(election::requireRemote));
+      Optional<Structures> structures, StarterSettings settings) {
+    if (settings.isClient() && !settings.isTrainingRun) {
+      structures.ifPresent(ClientMode::requireRemote);
+    }
     return new StructuresLockProvider(structures.orElseThrow(() -> SetupException.contradiction(
         StarterSettings.SHEDLOCK + "=true",
         StarterSettings.STRUCTURES + "=false",
