@@ -95,9 +95,13 @@ public final class OverviewRound {
   private final SortedMap<GroupId, NodeId> stored = new TreeMap<>();
   private final SortedMap<GroupId, PendingChange> changes = new TreeMap<>();
 
-  private OverviewRound(Servers servers, @Nullable GroupId only) {
+  /** The one member whose groups this round fetches through another server, or null. */
+  private final @Nullable NodeId relayed;
+
+  private OverviewRound(Servers servers, @Nullable GroupId only, @Nullable NodeId relayed) {
     this.servers = servers;
     this.only = only;
+    this.relayed = relayed;
   }
 
   /**
@@ -116,9 +120,17 @@ public final class OverviewRound {
       Collection<NodeAddress> given,
       Map<NodeId, Set<String>> earlier,
       @Nullable GroupId only) {
-    OverviewRound round = new OverviewRound(servers, only);
+    OverviewRound round = new OverviewRound(servers, only, null);
     given.forEach(address -> round.visit(address).isGiven = true);
     round.visitAll(earlier);
+    return round.result;
+  }
+
+  /** Begins a round that asks only a relay, for the groups of one member. */
+  static CompletableFuture<Overview> through(
+      Servers servers, NodeAddress relay, NodeId member, @Nullable GroupId only) {
+    OverviewRound round = new OverviewRound(servers, only, member);
+    round.visit(relay).expected = member;
     return round.result;
   }
 
@@ -138,21 +150,20 @@ public final class OverviewRound {
 
   private void askPage(Visit visit, GroupId from) {
     int limit = only == null ? OverviewPage.MAX_GROUPS : 1;
-    ask(visit, from, new ClientRequest.ListGroups(limit), response -> {
-      switch (response.outcome()) {
-        case DONE -> {
-          PendingChange.listedIn(response)
-              .forEach((group, change) -> changes.merge(group, change, PendingChange::orLater));
-          onPage(visit, from, OverviewPage.fromBytes(response.content()));
-        }
-        case REFUSED -> {
-          visit.isOlder = true;
-          visit.toAsk.add(first());
-          reports.keySet().stream()
-              .filter(group -> !group.equals(first()))
-              .forEach(visit.toAsk::add);
-        }
-        default -> visit.failure = response.content().toUtf8();
+    ClientRequest.Action action = relayed == null
+        ? new ClientRequest.ListGroups(limit)
+        : new ClientRequest.ListGroupsOf(relayed, limit);
+    ask(visit, from, action, response -> {
+      if (response.outcome() == Outcome.DONE) {
+        PendingChange.listedIn(response)
+            .forEach((group, change) -> changes.merge(group, change, PendingChange::orLater));
+        onPage(visit, from, OverviewPage.fromBytes(response.content()));
+      } else if (response.outcome() == Outcome.REFUSED && relayed == null) {
+        visit.isOlder = true;
+        visit.toAsk.add(first());
+        reports.keySet().stream().filter(group -> !group.equals(first())).forEach(visit.toAsk::add);
+      } else {
+        visit.failure = response.content().toUtf8();
       }
     });
   }
@@ -243,7 +254,9 @@ public final class OverviewRound {
   }
 
   private void goOn() {
-    visitAll(members);
+    if (relayed == null) {
+      visitAll(members);
+    }
     for (Visit visit : visits.values()) {
       while (visit.failure == null && visit.open < WINDOW && !visit.toAsk.isEmpty()) {
         askStatus(visit, visit.toAsk.remove());

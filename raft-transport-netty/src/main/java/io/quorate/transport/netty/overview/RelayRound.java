@@ -3,20 +3,14 @@ package io.quorate.transport.netty.overview;
 
 import io.quorate.RaftStatus;
 import io.quorate.ServerReport;
-import io.quorate.client.ClientRequest;
-import io.quorate.client.ClientResponse;
-import io.quorate.client.OverviewPage;
 import io.quorate.client.PendingChange;
-import io.quorate.client.StatusFormat;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NodeAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -39,19 +33,25 @@ public final class RelayRound {
    */
   public record Result(Overview overview, SortedMap<NodeId, NodeId> relays) {}
 
-  private final CompletableFuture<Result> result = new CompletableFuture<>();
   private final OverviewRound.Servers servers;
   private final Overview direct;
   private final @Nullable GroupId only;
-  private final List<Visit> complete = new ArrayList<>();
+  private final SortedMap<GroupId, List<ServerReport>> groups = new TreeMap<>();
+  private final SortedMap<NodeId, NodeAddress> addresses;
+  private final SortedMap<NodeId, String> silent;
+  private final SortedMap<GroupId, NodeId> stored;
   private final SortedMap<GroupId, PendingChange> changes;
-  private int open;
+  private final SortedMap<NodeId, NodeId> relays = new TreeMap<>();
 
   private RelayRound(OverviewRound.Servers servers, Overview direct, @Nullable GroupId only) {
     this.servers = servers;
     this.direct = direct;
-    this.changes = new TreeMap<>(direct.changes());
     this.only = only;
+    this.addresses = new TreeMap<>(direct.addresses());
+    this.silent = new TreeMap<>(direct.silent());
+    this.stored = new TreeMap<>(direct.stored());
+    this.changes = new TreeMap<>(direct.changes());
+    direct.groups().forEach(this::addReports);
   }
 
   /**
@@ -65,10 +65,10 @@ public final class RelayRound {
     List<NodeId> members = new ArrayList<>(direct.silent().keySet());
     members.removeAll(direct.addresses().keySet());
     direct.unanswered().forEach(given -> members.remove(given.member()));
-    round.open = members.size() + 1;
-    members.forEach(member -> round.visit(member, round.relaysFor(member).iterator()));
-    round.endOne();
-    return round.result;
+    CompletableFuture<?>[] fetches = members.stream()
+        .map(member -> round.fetch(member, round.relaysFor(member).iterator()))
+        .toArray(CompletableFuture<?>[]::new);
+    return CompletableFuture.allOf(fetches).thenApply(done -> round.end());
   }
 
   private List<NodeId> relaysFor(NodeId member) {
@@ -84,112 +84,56 @@ public final class RelayRound {
         .toList();
   }
 
-  private void visit(NodeId member, Iterator<NodeId> relays) {
-    if (relays.hasNext()) {
-      new Visit(member, relays).ask(only == null ? GroupId.FIRST : only);
-    } else {
-      endOne();
+  /** Asks one relay after the other, until one has passed on all groups of the member. */
+  private CompletableFuture<@Nullable Void> fetch(NodeId member, Iterator<NodeId> candidates) {
+    if (!candidates.hasNext()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    NodeId relay = candidates.next();
+    NodeAddress address = Objects.requireNonNull(direct.addresses().get(relay));
+    return OverviewRound.through(servers, address, member, only).thenCompose(fetched -> {
+      fetched
+          .changes()
+          .forEach((group, change) -> changes.merge(group, change, PendingChange::orLater));
+      if (fetched.silent().containsKey(member)) {
+        return fetch(member, candidates);
+      }
+      relays.put(member, relay);
+      addresses.put(member, addressOf(member, fetched, address));
+      fetched.groups().forEach(this::addReports);
+      fetched.stored().forEach(stored::putIfAbsent);
+      fetched.silent().keySet().stream()
+          .filter(other -> !addresses.containsKey(other))
+          .forEach(other -> silent.putIfAbsent(other, "no server in reach knows it"));
+      return CompletableFuture.completedFuture(null);
+    });
+  }
+
+  private void addReports(GroupId group, List<ServerReport> reports) {
+    List<ServerReport> all = groups.computeIfAbsent(group, any -> new ArrayList<>());
+    all.addAll(reports);
+    all.sort(Comparator.comparing(one -> one.status().self()));
+  }
+
+  /** Returns the member's configured address, or that of the relay if it has no valid one. */
+  private static NodeAddress addressOf(NodeId member, Overview fetched, NodeAddress ofRelay) {
+    try {
+      return fetched.groups().values().stream()
+          .flatMap(List::stream)
+          .map(report -> report.status().configuration().member(member).address())
+          .filter(configured -> !configured.isEmpty())
+          .findFirst()
+          .map(NodeAddress::of)
+          .orElse(ofRelay);
+    } catch (IllegalArgumentException e) {
+      return ofRelay;
     }
   }
 
-  private void endOne() {
-    if (--open == 0) {
-      servers.beforeResult();
-      result.complete(merge());
-    }
-  }
-
-  private Result merge() {
-    SortedMap<GroupId, List<ServerReport>> groups = new TreeMap<>();
-    direct.groups().forEach((group, reports) -> groups.put(group, new ArrayList<>(reports)));
-    SortedMap<NodeId, NodeAddress> addresses = new TreeMap<>(direct.addresses());
-    SortedMap<NodeId, String> silent = new TreeMap<>(direct.silent());
-    SortedMap<GroupId, NodeId> stored = new TreeMap<>(direct.stored());
-    SortedMap<NodeId, NodeId> relays = new TreeMap<>();
-    for (Visit visit : complete) {
-      relays.put(visit.member, visit.relay);
-      addresses.put(visit.member, visit.addressOfMember());
-      visit.stored.forEach(group -> stored.putIfAbsent(group, visit.member));
-      visit.reports.forEach((group, report) -> {
-        groups.computeIfAbsent(group, any -> new ArrayList<>()).add(report);
-        report.status().configuration().members().stream()
-            .filter(member -> !addresses.containsKey(member))
-            .forEach(member -> silent.putIfAbsent(member, "no server in reach knows it"));
-      });
-    }
+  private Result end() {
     silent.keySet().removeAll(relays.keySet());
     stored.keySet().removeAll(groups.keySet());
-    groups
-        .values()
-        .forEach(all -> all.sort(Comparator.comparing(one -> one.status().self())));
+    servers.beforeResult();
     return new Result(direct.with(groups, addresses, silent, stored, changes), relays);
-  }
-
-  /** The questions to one relay about one member. Only a complete list of groups counts. */
-  private final class Visit {
-    final NodeId member;
-    final NodeId relay;
-    final NodeAddress address;
-    final Iterator<NodeId> otherRelays;
-    final Map<GroupId, ServerReport> reports = new HashMap<>();
-    final List<GroupId> stored = new ArrayList<>();
-
-    Visit(NodeId member, Iterator<NodeId> relays) {
-      this.member = member;
-      this.relay = relays.next();
-      this.address = Objects.requireNonNull(direct.addresses().get(relay));
-      this.otherRelays = relays;
-    }
-
-    /** Returns the member's configured address, or that of the relay if it has no valid one. */
-    NodeAddress addressOfMember() {
-      try {
-        return reports.values().stream()
-            .map(report -> report.status().configuration().member(member).address())
-            .filter(configured -> !configured.isEmpty())
-            .findFirst()
-            .map(NodeAddress::of)
-            .orElse(address);
-      } catch (IllegalArgumentException e) {
-        return address;
-      }
-    }
-
-    void ask(GroupId from) {
-      int limit = only == null ? OverviewPage.MAX_GROUPS : 1;
-      servers.ask(address, from, new ClientRequest.ListGroupsOf(member, limit), (response, why) -> {
-        OverviewPage page = read(response);
-        GroupId next = page == null ? null : page.next();
-        if (page == null) {
-          visit(member, otherRelays);
-        } else if (only == null && next != null && next.compareTo(from) > 0) {
-          ask(next);
-        } else {
-          complete.add(this);
-          endOne();
-        }
-      });
-    }
-
-    /** Takes the reports of a page, and returns it. Returns null if the response has no page. */
-    private @Nullable OverviewPage read(@Nullable ClientResponse response) {
-      if (response == null || response.outcome() != ClientResponse.Outcome.DONE) {
-        return null;
-      }
-      try {
-        OverviewPage page = OverviewPage.fromBytes(response.content());
-        page.reports().forEach((group, report) -> {
-          if (only == null || only.equals(group)) {
-            reports.put(group, StatusFormat.read(report));
-          }
-        });
-        stored.addAll(only == null ? page.stored() : List.of());
-        PendingChange.listedIn(response)
-            .forEach((group, change) -> changes.merge(group, change, PendingChange::orLater));
-        return page;
-      } catch (RuntimeException e) {
-        return null; // The member stays silent, for the reason that the overview has.
-      }
-    }
   }
 }

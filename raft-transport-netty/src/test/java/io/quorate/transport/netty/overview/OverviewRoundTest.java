@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -47,21 +48,28 @@ class OverviewRoundTest {
   private int mostOpen;
 
   private Overview run(@Nullable GroupId only, String... given) {
-    CompletableFuture<Overview> overview = OverviewRound.start(
-        (server, group, action, handler) -> {
-          int count = requests.merge(server.host(), 1, Integer::sum);
-          boolean isSilent = count > limits.getOrDefault(server.host(), Integer.MAX_VALUE);
-          answers.add(() -> handler.accept(
-              isSilent ? null : answer(server.host(), group.value(), action), "silent"));
-          mostOpen = Math.max(mostOpen, answers.size());
-        },
-        Stream.of(given).map(NodeAddress::of).toList(),
-        only);
+    return finish(
+        OverviewRound.start(this::ask, Stream.of(given).map(NodeAddress::of).toList(), only));
+  }
+
+  private void ask(
+      NodeAddress server,
+      GroupId group,
+      ClientRequest.Action action,
+      BiConsumer<@Nullable ClientResponse, String> handler) {
+    int count = requests.merge(server.host(), 1, Integer::sum);
+    boolean isSilent = count > limits.getOrDefault(server.host(), Integer.MAX_VALUE);
+    answers.add(() ->
+        handler.accept(isSilent ? null : answer(server.host(), group.value(), action), "silent"));
+    mostOpen = Math.max(mostOpen, answers.size());
+  }
+
+  private <T> T finish(CompletableFuture<T> round) {
     while (!answers.isEmpty()) {
       answers.remove().run();
     }
-    assertThat(overview).isDone();
-    return overview.join();
+    assertThat(round).isDone();
+    return round.join();
   }
 
   @Test
@@ -78,6 +86,10 @@ class OverviewRoundTest {
   }
 
   private ClientResponse answer(String host, long group, ClientRequest.Action action) {
+    if (action instanceof ClientRequest.ListGroupsOf relayed) {
+      String source = older.contains(host) ? host : "c";
+      return answer(source, group, new ClientRequest.ListGroups(relayed.limit()));
+    }
     NodeId self = NodeId.of(host.substring(0, 1));
     Bytes report = StatusFormat.write(new ServerReport(
         new RaftStatus(
@@ -172,5 +184,49 @@ class OverviewRoundTest {
 
     assertThat(overview.silent()).containsOnlyKeys(NodeId.of("b"), NodeId.of("c"));
     assertThat(overview.groups()).hasSize(GROUPS);
+  }
+
+  private Overview withoutC(@Nullable GroupId only) {
+    limits.put("c", 0);
+    Overview direct = run(only, "a:1");
+    requests.clear();
+    return direct;
+  }
+
+  @Test
+  void theSecondRelayFetchesAllPagesIfTheFirstFallsSilent() {
+    Overview direct = withoutC(null);
+    limits.put("a", 1);
+    RelayRound.Result result = finish(RelayRound.start(this::ask, direct, null));
+
+    assertThat(requests).isEqualTo(Map.of("a", 2, "b", 3));
+    assertThat(result.relays()).isEqualTo(Map.of(NodeId.of("c"), NodeId.of("b")));
+    assertThat(result.overview().groups().values())
+        .hasSize(GROUPS)
+        .allMatch(all -> all.size() == 3);
+    assertThat(result.overview().addresses()).containsEntry(NodeId.of("c"), NodeAddress.of("c:1"));
+    assertThat(result.overview().silent()).isEmpty();
+  }
+
+  @Test
+  void aMemberStaysSilentAfterARefusalAndAnIncompleteList() {
+    Overview direct = withoutC(null);
+    older.add("a");
+    limits.put("b", 2);
+    RelayRound.Result result = finish(RelayRound.start(this::ask, direct, null));
+
+    assertThat(requests).isEqualTo(Map.of("a", 1, "b", 3));
+    assertThat(result.relays()).isEmpty();
+    assertThat(result.overview()).isEqualTo(direct);
+  }
+
+  @Test
+  void aRelayIsAskedOnceAboutOneGroup() {
+    GroupId only = new GroupId(7);
+    RelayRound.Result result = finish(RelayRound.start(this::ask, withoutC(only), only));
+
+    assertThat(requests).isEqualTo(Map.of("a", 1));
+    assertThat(result.overview().groups()).containsOnlyKeys(only);
+    assertThat(result.overview().groups().get(only)).hasSize(3);
   }
 }
