@@ -7,9 +7,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.quorate.Codec;
 import io.quorate.Entry;
 import io.quorate.RaftNode;
+import io.quorate.RaftServer;
 import io.quorate.StateMachine;
 import io.quorate.examples.Programs;
+import io.quorate.fixtures.Await;
 import io.quorate.model.NodeId;
+import io.quorate.structures.Structures;
 import io.quorate.transport.netty.NettyTransport;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,7 +42,6 @@ class GuideCommandsTest {
       ".*jobs/servers .*|quorate .* --cluster jobs .*",
           "SecondReleaseTest of the job scheduler runs it",
       "kubectl .*", "it needs a Kubernetes cluster",
-      "quorate lock .*", "it needs a held lock; LockCommandsTest runs it",
       "v1=.*|javac .*/release2/.*|quorate rehearse .*",
           "SeatUpgradeTest builds and rehearses the releases",
       "examples demo", "it needs answers within a second; ClusterTest kills and adds servers too",
@@ -108,11 +110,45 @@ class GuideCommandsTest {
     assumeTrue(!text.contains("openssl ") || Programs.hasOpenSsl3(), "needs OpenSSL 3");
 
     Terminal terminal = new Terminal(directory);
-    List<String> script = new ArrayList<>();
+    if (text.contains("quorate lock ")) {
+      runWithHeldLock(terminal, lines);
+      return;
+    }
     if (lines.stream().anyMatch(line -> line.startsWith("quorate "))) {
       startCluster(terminal);
     }
-    if (!servers.isEmpty() && !text.contains("alias quorate=")) {
+    run(terminal, lines);
+  }
+
+  /** Runs the lines on a server with the structures. A release gets the real token, and a "yes". */
+  private static void runWithHeldLock(Terminal terminal, List<String> lines)
+      throws IOException, InterruptedException {
+    NodeId id = NodeId.of("n1");
+    String address = "127.0.0.1:" + terminal.port(7001);
+    try (RaftServer server = RaftServer.builder()
+            .transport(NettyTransport.builder("counter", id).listen(address).build())
+            .dataDirectory(terminal.temporary())
+            .openAdministration(true)
+            .start();
+        Structures structures = Structures.builder()
+            .lease(Await.LIMIT)
+            .start(server, 1, node -> node.bootstrap(List.of(id)))) {
+      long token = structures.leasedLock("invoices").acquire().getFence();
+      run(
+          terminal,
+          lines.stream()
+              .map(line ->
+                  line.replaceFirst("(quorate lock release \\S+) \\d+", "echo yes | $1 " + token))
+              .toList());
+      assertThat(structures.lock("invoices").isLocked()).isFalse();
+    }
+  }
+
+  private static void run(Terminal terminal, List<String> lines)
+      throws IOException, InterruptedException {
+    List<String> script = new ArrayList<>();
+    if (lines.stream().anyMatch(line -> line.startsWith("quorate "))
+        && lines.stream().noneMatch(line -> line.contains("alias quorate="))) {
       // The other pages rely on the preparations of the page about the command line.
       Page.named("docs/operate/command-line.md").shellLines().stream()
           .filter(line -> line.matches("(alias|export) .*"))
