@@ -24,4 +24,6 @@ module io.quorate.transport.netty {
       quorate.cli;
   exports io.quorate.transport.netty.tls to
       quorate.cli;
+  exports io.quorate.transport.netty.tool to
+      quorate.cli;
 }

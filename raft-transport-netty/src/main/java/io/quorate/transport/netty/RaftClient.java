@@ -58,6 +58,7 @@ import io.quorate.transport.netty.overview.RelayRound;
 import io.quorate.transport.netty.route.TargetGroup;
 import io.quorate.transport.netty.settings.AddressChecks;
 import io.quorate.transport.netty.settings.NetworkSettings;
+import io.quorate.transport.netty.tool.ToolClient;
 import io.quorate.wire.Fields;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -118,16 +119,22 @@ import org.jspecify.annotations.Nullable;
  * @param <R> type of the results
  */
 public final class RaftClient<C, R> implements AutoCloseable {
+  static {
+    ToolClient.setAccessor(client -> ((RaftClient<?, ?>) client).tool);
+  }
+
   private final Codec<C> commands;
   private final Codec<R> results;
   private final Duration timeout;
   private final RunningClient client;
+  private final ToolClient tool;
 
   private RaftClient(Codec<C> commands, Codec<R> results, Duration timeout, RunningClient client) {
     this.commands = commands;
     this.results = results;
     this.timeout = timeout;
     this.client = client;
+    this.tool = new ToolClient(client, timeout);
   }
 
   /**
@@ -489,10 +496,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
   @Internal
   @SuppressWarnings("InvalidBlockTag")
   public CompletableFuture<Bytes> listLocks(boolean ofElections, String after) {
-    return administer(
-        new ClientRequest.ListLocks(ofElections, after),
-        ClientResponse::content,
-        UnavailableException::new);
+    return tool.listLocks(ofElections, after);
   }
 
   /**
@@ -503,10 +507,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
   @Internal
   @SuppressWarnings("InvalidBlockTag")
   public CompletableFuture<Boolean> releaseLock(String lock, long fence) {
-    return administer(
-        new ClientRequest.ReleaseLock(lock, fence),
-        response -> response.index() > 0,
-        UnavailableException::new);
+    return tool.releaseLock(lock, fence);
   }
 
   private <T> CompletableFuture<T> administer(
@@ -536,7 +537,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
   @Internal
   @SuppressWarnings("InvalidBlockTag")
   public CompletableFuture<Boolean> hasOtherGroups() {
-    return client.hasOtherGroups(ClientCall.deadlineAfter(timeout));
+    return tool.hasOtherGroups();
   }
 
   /**
@@ -547,7 +548,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
   @Internal
   @SuppressWarnings({"InvalidBlockTag", "exports"})
   public CompletableFuture<Overview> overview(@Nullable GroupId only) {
-    return client.overview(only, ClientCall.deadlineAfter(timeout));
+    return tool.overview(only);
   }
 
   /**
@@ -558,7 +559,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
   @Internal
   @SuppressWarnings({"InvalidBlockTag", "exports"})
   public LiveOverview liveOverview(@Nullable GroupId only) {
-    return client.liveOverview(only);
+    return tool.liveOverview(only);
   }
 
   /**
@@ -569,18 +570,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
   @Internal
   @SuppressWarnings({"InvalidBlockTag", "exports"})
   public ListedIdentities identities() {
-    return client.identities();
-  }
-
-  /**
-   * Returns the logged warning of an expiry, for the tool, which has no log.
-   *
-   * @hidden
-   */
-  @Internal
-  @SuppressWarnings("InvalidBlockTag")
-  public Optional<String> certificateWarning() {
-    return client.certificateWarning();
+    return tool.identities();
   }
 
   /**
@@ -591,7 +581,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
   @Internal
   @SuppressWarnings({"InvalidBlockTag", "exports"})
   public CompletableFuture<ListedIdentities> compareGivenServers() {
-    return client.compareGiven(ClientCall.deadlineAfter(timeout));
+    return tool.compareGivenServers();
   }
 
   /**
@@ -602,7 +592,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
   @Internal
   @SuppressWarnings({"InvalidBlockTag", "exports"})
   public CompletableFuture<RelayRound.Result> relay(Overview direct, @Nullable GroupId only) {
-    return client.relay(direct, only, ClientCall.deadlineAfter(timeout));
+    return tool.relay(direct, only);
   }
 
   /**

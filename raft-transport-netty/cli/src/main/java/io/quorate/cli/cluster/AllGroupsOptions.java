@@ -8,6 +8,7 @@ import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.transport.netty.RaftClient;
 import io.quorate.transport.netty.overview.Overview;
+import io.quorate.transport.netty.tool.ToolClient;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -55,7 +56,7 @@ public final class AllGroupsOptions {
   public @Nullable Overview among(RaftClient<Bytes, Bytes> client) {
     if (!isAsked()) {
       if (!cluster().isGroupNamed()) {
-        warnOfOthers(Waits.join(client.overview(null)).known());
+        warnOfOthers(Waits.join(ToolClient.of(client).overview(null)).known());
       }
       return null;
     }
@@ -125,7 +126,7 @@ public final class AllGroupsOptions {
       String title)
       throws InterruptedException {
     GroupRunner.Task task = group -> {
-      client.identities().requireVerified(group);
+      ToolClient.of(client).identities().requireVerified(group);
       try (RaftClient<Bytes, Bytes> ofGroup = client.forGroup(group, overview)) {
         Waits.join(Objects.requireNonNull(requests.get(group)).send(ofGroup));
       }

@@ -8,6 +8,7 @@ import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.transport.netty.RaftClient;
 import io.quorate.transport.netty.overview.Overview;
+import io.quorate.transport.netty.tool.ToolClient;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +43,8 @@ final class CatchUpDisplay implements AutoCloseable {
       while (true) {
         Thread.sleep(PAUSE_MILLIS);
         try {
-          show(Waits.get(client.relay(Waits.get(client.overview(only)), only)).overview());
+          ToolClient tool = ToolClient.of(client);
+          show(Waits.get(tool.relay(Waits.get(tool.overview(only)), only)).overview());
         } catch (ExecutionException e) {
           // The command reports its own failures, and the next look may succeed.
         }

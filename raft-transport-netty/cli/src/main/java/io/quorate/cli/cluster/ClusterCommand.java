@@ -18,6 +18,7 @@ import io.quorate.transport.netty.RaftClient;
 import io.quorate.transport.netty.Tls;
 import io.quorate.transport.netty.overview.ListedIdentities;
 import io.quorate.transport.netty.overview.Overview;
+import io.quorate.transport.netty.tool.ToolClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -114,8 +115,8 @@ public abstract class ClusterCommand implements Callable<Integer> {
   public final Overview overview(RaftClient<Bytes, Bytes> client, @Nullable GroupId only) {
     long deadline = System.nanoTime() + timeout().toNanos();
     while (true) {
-      Overview overview = Waits.join(client.overview(only));
-      requireAgreement(client.identities(), only);
+      Overview overview = Waits.join(ToolClient.of(client).overview(only));
+      requireAgreement(ToolClient.of(client).identities(), only);
       if (!overview.groups().isEmpty()) {
         return overview;
       }
@@ -154,7 +155,8 @@ public abstract class ClusterCommand implements Callable<Integer> {
     CompletableFuture<List<ServerReport>> reports = client.reports();
     var soon = reports.copy().completeOnTimeout(List.of(), 250, TimeUnit.MILLISECONDS);
     if (Waits.join(soon).isEmpty()) {
-      CompletableFuture<@Nullable Overview> all = client.overview(null).handle((found, e) -> found);
+      CompletableFuture<@Nullable Overview> all =
+          ToolClient.of(client).overview(null).handle((found, e) -> found);
       if (Waits.join(CompletableFuture.anyOf(reports, all)) instanceof Overview overview
           && lacksGroup(overview)) {
         throw new UsageException("the cluster does not run group " + group + ", but for example "
@@ -225,9 +227,9 @@ public abstract class ClusterCommand implements Callable<Integer> {
       builder.group(groupWith(named, tls).value());
     }
     try (RaftClient<Bytes, Bytes> client = builder.build()) {
-      client.certificateWarning().ifPresent(output::warn);
+      ToolClient.of(client).certificateWarning().ifPresent(output::warn);
       if (addresses.size() > 1 && !reportsDisagreement()) {
-        requireAgreement(Waits.join(client.compareGivenServers()), null);
+        requireAgreement(Waits.join(ToolClient.of(client).compareGivenServers()), null);
       }
       return run(client);
     }
@@ -249,10 +251,14 @@ public abstract class ClusterCommand implements Callable<Integer> {
     return spec.commandLine().getParseResult().hasMatchedOption("--all-groups");
   }
 
-  /** Returns the first group of a given server if it has this identity, and otherwise group 0. */
+  /**
+   * Returns the first group of a given server if it has this identity, and otherwise group 0. This
+   * needs a client of its own, because a client demands its identity of one fixed group, and
+   * servers refuse it their list if that group has another one.
+   */
   private GroupId groupWith(String named, @Nullable Tls tls) {
     try (var client = (tls == null ? builder() : builder().tls(tls)).build()) {
-      return Waits.join(client.compareGivenServers())
+      return Waits.join(ToolClient.of(client).compareGivenServers())
           .ofGivenServers()
           .getOrDefault(UserInput.strip(named).toLowerCase(Locale.ROOT), GroupId.FIRST);
     }

@@ -9,6 +9,7 @@ import io.quorate.concurrent.Waits;
 import io.quorate.model.Bytes;
 import io.quorate.text.Printable;
 import io.quorate.transport.netty.RaftClient;
+import io.quorate.transport.netty.tool.ToolClient;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -35,7 +36,7 @@ public final class LockCommand {
     List<HeldLock> page;
     do {
       String after = all.isEmpty() ? "" : all.get(all.size() - 1).name();
-      page = HeldLock.read(Waits.join(client.listLocks(ofElections, after)));
+      page = HeldLock.read(Waits.join(ToolClient.of(client).listLocks(ofElections, after)));
       all.addAll(page);
     } while (page.size() == HeldLock.MAX_PAGE);
     return all;
@@ -102,7 +103,7 @@ public final class LockCommand {
       name = heldName(client);
       String lock = "the lock \"" + Printable.line(name) + "\" with the token " + token;
       confirmation.require("This releases " + lock + ". " + RISK);
-      if (!Waits.join(client.releaseLock(name, token))) {
+      if (!Waits.join(ToolClient.of(client).releaseLock(name, token))) {
         throw new IllegalStateException("no handle holds " + lock + ": " + whyNot(client));
       }
       output.print(new TreeMap<>(Map.of("name", name, "token", token)), "Released " + lock + ".");

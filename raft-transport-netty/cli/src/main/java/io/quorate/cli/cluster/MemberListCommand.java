@@ -12,6 +12,7 @@ import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.RaftClient;
 import io.quorate.transport.netty.overview.Overview;
+import io.quorate.transport.netty.tool.ToolClient;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -42,7 +43,7 @@ final class MemberListCommand extends ClusterCommand {
 
   @Override
   public int run(RaftClient<Bytes, Bytes> client) {
-    if (!isGroupNamed() && Waits.join(client.hasOtherGroups())) {
+    if (!isGroupNamed() && Waits.join(ToolClient.of(client).hasOtherGroups())) {
       Overview overview = overview(client, null);
       if (!overview.known().contains(GroupId.FIRST)) {
         printAll(overview);

@@ -10,6 +10,7 @@ import io.quorate.model.GroupId;
 import io.quorate.model.Member;
 import io.quorate.transport.netty.RaftClient;
 import io.quorate.transport.netty.overview.Overview;
+import io.quorate.transport.netty.tool.ToolClient;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -40,7 +41,7 @@ public final class SpreadCommand extends ClusterCommand {
     output.print(Map.of("spreading", true), "The servers spread the leaders now.");
     if (!isByPriority) {
       // The request has succeeded, even if nobody answers this question.
-      List<GroupId> ignored = Waits.join(client
+      List<GroupId> ignored = Waits.join(ToolClient.of(client)
           .overview(null)
           .thenApply(SpreadCommand::withPriorities)
           .exceptionally(e -> List.of())

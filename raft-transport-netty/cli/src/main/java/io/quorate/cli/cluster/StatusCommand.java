@@ -16,6 +16,7 @@ import io.quorate.transport.netty.RaftClient;
 import io.quorate.transport.netty.overview.ListedIdentities;
 import io.quorate.transport.netty.overview.Overview;
 import io.quorate.transport.netty.overview.RelayRound;
+import io.quorate.transport.netty.tool.ToolClient;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -91,14 +92,20 @@ public final class StatusCommand extends ClusterCommand {
       if (!gaps.isEmpty()) {
         map.put("gaps", gaps);
       }
-      boolean agrees =
-          print(withRelays(map, relays), status.toString(), overview, client.identities());
+      boolean agrees = print(
+          withRelays(map, relays),
+          status.toString(),
+          overview,
+          ToolClient.of(client).identities());
       gaps.forEach(output::warn);
       return agrees && status.isHealthy();
     }
     GroupsStatus status = new GroupsStatus(overview, allowsStopped);
     return print(
-            withRelays(status.toMap(), relays), status.toString(), overview, client.identities())
+            withRelays(status.toMap(), relays),
+            status.toString(),
+            overview,
+            ToolClient.of(client).identities())
         && status.isHealthy();
   }
 
@@ -107,7 +114,7 @@ public final class StatusCommand extends ClusterCommand {
     GroupId only = isGroupNamed() ? group() : null;
     while (true) {
       long begunAt = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
-      RelayRound.Result all = Waits.join(client.relay(overview(client, only), only));
+      RelayRound.Result all = Waits.join(ToolClient.of(client).relay(overview(client, only), only));
       history.add(all.overview(), begunAt, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
       if (!history.needsAnotherLook()) {
         return all;

@@ -7,6 +7,7 @@ import io.quorate.cli.ui.PageServer;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.transport.netty.RaftClient;
+import io.quorate.transport.netty.tool.ToolClient;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Map;
@@ -58,7 +59,10 @@ public final class UiCommand extends ClusterCommand {
     GroupId only = isGroupNamed() ? group() : null;
     var unused = overview(client, only); // It explains a wrong name, group or certificate.
     var monitor = new ClusterMonitor(
-        cluster(), client.liveOverview(only), client.identities(), allowsStopped);
+        cluster(),
+        ToolClient.of(client).liveOverview(only),
+        ToolClient.of(client).identities(),
+        allowsStopped);
     try (PageServer page = new PageServer(address, monitor.routes())) {
       output.print(Map.of("url", page.url()), "The page of " + cluster() + " is at " + page.url());
       boolean hasFailed = false;

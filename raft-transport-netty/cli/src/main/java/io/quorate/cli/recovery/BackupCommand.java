@@ -28,6 +28,7 @@ import io.quorate.model.NodeId;
 import io.quorate.model.RecoveredLog;
 import io.quorate.transport.netty.RaftClient;
 import io.quorate.transport.netty.overview.Overview;
+import io.quorate.transport.netty.tool.ToolClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -151,7 +152,7 @@ public final class BackupCommand extends ClusterCommand {
     PartialBackupCheck.requireSameCluster(file(), cluster(), overview);
     BackupSet set = BackupSet.begin(file(), cluster(), PartialBackupCheck.ONLINE, overview.known());
     writeAll(set, group -> whyMissing(overview, group), account, group -> {
-      client.identities().requireVerified(group);
+      ToolClient.of(client).identities().requireVerified(group);
       try (RaftClient<Bytes, Bytes> ofGroup = client.forGroup(group, overview)) {
         List<ServerReport> reports = Objects.requireNonNull(overview.groups().get(group));
         set.expect(group, true);
