@@ -101,7 +101,7 @@ public final class RelayRound {
       relays.put(member, relay);
       addresses.put(member, addressOf(member, fetched, address));
       fetched.groups().forEach(this::addReports);
-      fetched.stored().forEach(stored::putIfAbsent);
+      fetched.stored().keySet().forEach(group -> stored.putIfAbsent(group, member));
       fetched.silent().keySet().stream()
           .filter(other -> !addresses.containsKey(other))
           .forEach(other -> silent.putIfAbsent(other, "no server in reach knows it"));
