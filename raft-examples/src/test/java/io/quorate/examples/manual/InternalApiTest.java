@@ -17,6 +17,8 @@ class InternalApiTest {
   private static final String SOURCES = "/src/main/java/";
   private static final Path KNOWN = Path.of("src/test/resources/internal-api.txt");
 
+  private static final Pattern COMMENT = Pattern.compile("//.*|(?ms:^ */\\*.*?\\*/)");
+
   /** The mark, further annotations, and the head of the declaration. */
   private static final Pattern MARKED =
       Pattern.compile("@(?:[\\w.]+\\.)?Internal\\b(?:\\s*@\\w+(?:\\([^)]*\\))?)*+\\s*([^({=;]*)");
@@ -40,9 +42,10 @@ class InternalApiTest {
         @Internal class A {
           @Internal @SuppressWarnings({"a", "b"}) A() {}
           @io.quorate.model.Internal int field = 1;
-          @Deprecated @Internal
+          @Deprecated @Internal // A comment (short).
           List<A>
               method(int a);
+          /** Is not {@code @Internal}. */
           void unmarked();
         }
         """;
@@ -52,7 +55,7 @@ class InternalApiTest {
 
   private static Stream<String> markedIn(String source) {
     return MARKED
-        .matcher(source)
+        .matcher(COMMENT.matcher(source).replaceAll(""))
         .results()
         .map(mark -> mark.group(1).strip().replaceAll("\\s+", " "));
   }

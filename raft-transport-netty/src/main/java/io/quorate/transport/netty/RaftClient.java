@@ -127,6 +127,8 @@ public final class RaftClient<C, R> implements AutoCloseable {
   private final Codec<R> results;
   private final Duration timeout;
   private final RunningClient client;
+
+  /** The methods that forward to this object stay only because releases have published them. */
   private final ToolClient tool;
 
   private RaftClient(Codec<C> commands, Codec<R> results, Duration timeout, RunningClient client) {

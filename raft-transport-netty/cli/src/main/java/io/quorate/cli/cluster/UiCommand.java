@@ -51,6 +51,7 @@ public final class UiCommand extends ClusterCommand {
 
   @Override
   public int run(RaftClient<Bytes, Bytes> client) throws IOException, InterruptedException {
+    ToolClient tool = ToolClient.of(client);
     InetSocketAddress address = address();
     if (ModuleLayer.boot().findModule("jdk.httpserver").isEmpty()) {
       throw new IllegalStateException(
@@ -58,11 +59,8 @@ public final class UiCommand extends ClusterCommand {
     }
     GroupId only = isGroupNamed() ? group() : null;
     var unused = overview(client, only); // It explains a wrong name, group or certificate.
-    var monitor = new ClusterMonitor(
-        cluster(),
-        ToolClient.of(client).liveOverview(only),
-        ToolClient.of(client).identities(),
-        allowsStopped);
+    var monitor =
+        new ClusterMonitor(cluster(), tool.liveOverview(only), tool.identities(), allowsStopped);
     try (PageServer page = new PageServer(address, monitor.routes())) {
       output.print(Map.of("url", page.url()), "The page of " + cluster() + " is at " + page.url());
       boolean hasFailed = false;

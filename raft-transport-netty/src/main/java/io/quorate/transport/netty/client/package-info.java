@@ -4,7 +4,7 @@
  * admits the calls, {@code CallDispatcher} retries them, and {@code ClientServers} chooses the
  * server. {@code ServerMonitor} leaves a silent server, {@code Hedging} races queries, and
  * {@code ConnectionKeeper} looks after an idle client. The rules of the session are in
- * {@code io.quorate.client}. The calls that only the tool makes enter through {@code ToolClient}.
+ * {@code io.quorate.client}. New calls that only the tool needs belong in {@code ToolClient}.
  *
  * <h2>Threads</h2>
  *

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 public final class OverviewRound {
   /** The connections of a client. */
   public interface Servers {
-    /** Sends one request. The handler gets the response, or null and why there is none. */
+    /** Sends one request. After this call, the handler gets the response, or null and a reason. */
     void ask(
         NodeAddress server,
         GroupId group,
