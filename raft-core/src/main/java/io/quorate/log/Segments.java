@@ -301,6 +301,10 @@ final class Segments implements AutoCloseable {
     }
   }
 
+  private boolean isEmpty() {
+    return index.firstSegment(Long.MAX_VALUE) > newest;
+  }
+
   private int unneeded() {
     return inUse.countBefore(index.firstSegment(newest));
   }
@@ -331,7 +335,8 @@ final class Segments implements AutoCloseable {
       return;
     }
     // A very large state has no spare file, and the space for one may come only with this segment.
-    boolean fitsState = CleaningCutoff.spareBytes(segmentBytes) <= room.availableBytes();
+    boolean fitsState =
+        isEmpty() && CleaningCutoff.spareBytes(segmentBytes) <= room.availableBytes();
     if (canRescue()) {
       continueIn(start(rescue, isKept));
     } else if ((hasSpaceToRoll() || fitsState) && spare.provideForSegment()) {
@@ -383,7 +388,7 @@ final class Segments implements AutoCloseable {
   void openPostponed() throws IOException {
     if (lacksDescriptors() && hasSpaceToRoll()) {
       roll();
-    } else if (lacksDescriptors() && index.firstSegment(Long.MAX_VALUE) > newest) {
+    } else if (lacksDescriptors() && isEmpty()) {
       rollToFree();
     } else {
       spare.ensureIfOwed();

@@ -149,8 +149,10 @@ final class SpareFile {
   void shrinkIfFull() throws IOException {
     shrinkIfFull(free);
     shrinkIfFull(rescue);
-    boolean isOutgrown = !rescue.hasSpare() && !isStateSmall();
-    if (room.wasFull() && isOutgrown && missing.isInPlace() && rescue.deleteAllBut(0)) {
+    // An outgrown file may fit again after a compaction, so it stays unless a segment has space.
+    boolean isUseless =
+        !rescue.hasSpare() && !isStateSmall() && room.availableBytes() >= room.segmentBytes();
+    if (room.wasFull() && isUseless && missing.isInPlace() && rescue.deleteAllBut(0)) {
       room.onSegmentsFreed();
     }
   }

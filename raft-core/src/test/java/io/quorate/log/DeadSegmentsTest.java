@@ -202,15 +202,18 @@ class DeadSegmentsTest {
   }
 
   @Test
-  @DisplayName("a full disk gets back the space of a rescue file that the state has outgrown")
+  @DisplayName("a full log deletes an outgrown rescue file, once a segment has space without it")
   void stateGrows() throws IOException {
     CheckedLog log = new CheckedLog(1);
     grow(log);
     log.setStateBytes(SMALL, SEGMENT / 16);
-    fillDisk(log, SEGMENT * 3 / 2);
+    fillDisk(log, SEGMENT);
     log.setStateBytes(SMALL, SEGMENT / 2);
     long before = spareBytes(log);
+    log.reclaim();
+    assertThat(spareBytes(log)).isEqualTo(before);
 
+    log.disk.limitTotalBytes(log.disk.usedBytes() + SEGMENT * 3 / 2);
     log.reclaim();
 
     assertThat(spareBytes(log)).isLessThan(before - SEGMENT / 8);
