@@ -4,6 +4,7 @@ package io.quorate.runtime.request;
 import io.quorate.NodeStoppedException;
 import io.quorate.NotLeaderException;
 import io.quorate.RaftException;
+import io.quorate.concurrent.MemoryRetry;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.worker.WorkerThread;
 import io.quorate.runtime.worker.Workers;
@@ -13,6 +14,7 @@ import io.quorate.text.SafeLogger;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +26,8 @@ public abstract class PendingRequest<T> implements LoopTask {
 
   private static final SafeLogger LOG = SafeLogger.limited(PendingRequest.class);
 
+  private static final BiConsumer<PendingRequest<?>, @Nullable Throwable> FAIL =
+      MemoryRetry.biConsumer(PendingRequest::failUnlessEnded);
   private static final VarHandle ENDED;
 
   static {
@@ -101,12 +105,12 @@ public abstract class PendingRequest<T> implements LoopTask {
    * @param failure the failure, or null for that of {@link #timeout}
    */
   final void failSurely(@Nullable Throwable failure) {
-    while (!isEnded()) {
-      try {
-        fail(failure == null ? timeout() : failure);
-      } catch (OutOfMemoryError e) {
-        RequestFuture.awaitMemory();
-      }
+    FAIL.accept(this, failure);
+  }
+
+  private void failUnlessEnded(@Nullable Throwable failure) {
+    if (!isEnded()) {
+      fail(failure == null ? timeout() : failure);
     }
   }
 
@@ -140,7 +144,7 @@ public abstract class PendingRequest<T> implements LoopTask {
           }
           return;
         } catch (OutOfMemoryError e) {
-          RequestFuture.awaitMemory();
+          MemoryRetry.pause();
         } catch (Throwable e) {
           Failures.log(LOG, "a callback failed", e);
         }

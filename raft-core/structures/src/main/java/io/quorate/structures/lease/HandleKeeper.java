@@ -3,6 +3,7 @@ package io.quorate.structures.lease;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.quorate.concurrent.MemoryRetry;
 import io.quorate.structures.request.Failures;
 import io.quorate.structures.request.Group;
 import io.quorate.structures.request.Scheduler;
@@ -227,21 +228,21 @@ public final class HandleKeeper {
   }
 
   private void lookLater(Handle handle) {
+    scheduler.repeat(() -> renewIfDue(handle), lookNanos(handle), () -> nextLookNanos(handle));
+  }
+
+  private synchronized long nextLookNanos(Handle handle) {
+    return isAlive(handle) ? lookNanos(handle) : Ticker.STOP;
+  }
+
+  private long lookNanos(Handle handle) {
     long nanos = handle.renewalMillis > 0
         ? LeaseShares.tickNanos(handle.renewalMillis)
         : handle.trustedUntil - scheduler.nanos();
-    Runnable next = () -> lookAgain(handle);
-    scheduler.schedule(() -> look(handle, next), Math.min(nanos, Scheduler.MAX_DELAY_NANOS));
+    return Math.min(nanos, Scheduler.MAX_DELAY_NANOS);
   }
 
-  private synchronized void lookAgain(Handle handle) {
-    if (isAlive(handle)) {
-      lookLater(handle);
-    }
-  }
-
-  private void look(Handle handle, Runnable next) {
-    Ticker.planSurely(next);
+  private void renewIfDue(Handle handle) {
     synchronized (this) {
       if (handle.renewalMillis == 0 || scheduler.nanos() - handle.renewAt < 0 || !isAlive(handle)) {
         return;
@@ -264,22 +265,16 @@ public final class HandleKeeper {
 
   private void checkLater(long lastAt) {
     if (!isChecking && !handles.isEmpty()) {
-      Runnable step = this::check;
       long dueAt = lastAt + keeper.length().toNanos() / 4;
-      scheduler.schedule(() -> Ticker.planSurely(step), Math.max(0, dueAt - scheduler.nanos()));
+      scheduler.schedule(MemoryRetry.runnable(this::check), Math.max(0, dueAt - scheduler.nanos()));
       isChecking = true;
     }
   }
 
   private void check() {
     long begunAt = scheduler.nanos();
-    Runnable next = () -> checkAgain(begunAt);
-    // After a failure, whenComplete would need memory, and a retry would plan a second check.
-    CompletableFuture<?> unused = Failures.attempt(() -> check.run(rarelyRenewed()))
-        .handle((done, failure) -> {
-          Ticker.planSurely(next);
-          return null;
-        });
+    Failures.prepare(() -> check.run(rarelyRenewed()), (done, failure) -> checkAgain(begunAt))
+        .run();
   }
 
   private synchronized void checkAgain(long lastAt) {
@@ -311,7 +306,7 @@ public final class HandleKeeper {
   }
 
   private CompletableFuture<?> lose(Handle handle, String reason) {
-    return Failures.despiteFullHeap(() -> forgetAndTell(handle, reason));
+    return MemoryRetry.supplier(() -> forgetAndTell(handle, reason)).get();
   }
 
   private CompletableFuture<?> forgetAndTell(Handle handle, String reason) {

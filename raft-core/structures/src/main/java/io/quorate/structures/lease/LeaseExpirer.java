@@ -69,8 +69,6 @@ public final class LeaseExpirer implements LeaseObserver {
   private final NavigableSet<Timer> queue =
       new TreeSet<>(comparingLong((Timer timer) -> timer.dueAt).thenComparing(timer -> timer.id));
 
-  private final Runnable retry = this::planRetry;
-
   /** Null until the node has started, and after it has stopped. */
   private @Nullable Server server;
 
@@ -166,46 +164,33 @@ public final class LeaseExpirer implements LeaseObserver {
   private void wakeBy(long time) {
     Server running = server;
     if (running != null && !isProposing && time < wakeAt) {
-      ticker.schedule(() -> wake(running, time), Math.max(0, time - now()));
+      Runnable round = Failures.prepare(() -> proposeDue(running), this::endRound);
+      ticker.schedule(() -> wake(time, round), Math.max(0, time - now()));
       wakeAt = time;
     }
   }
 
-  private void wake(Server running, long plannedAt) {
-    try {
-      List<Command.Expiry> due = takeDue(plannedAt, running.isLeader.getAsBoolean());
-      if (!due.isEmpty()) {
-        CompletableFuture<?> unused = running
-            .proposer
-            .apply(new Command.Expire(due))
-            .whenComplete((applied, failure) -> onOutcome(failure));
+  private void wake(long plannedAt, Runnable round) {
+    synchronized (this) {
+      if (plannedAt != wakeAt) {
+        return;
       }
-    } catch (OutOfMemoryError e) {
-      Ticker.planSurely(retry);
+      wakeAt = NEVER;
+      isProposing = true;
     }
+    round.run();
   }
 
-  private void onOutcome(@Nullable Throwable failure) {
-    try {
-      proposed(failure);
-    } catch (OutOfMemoryError e) {
-      Ticker.planSurely(retry);
-    }
+  /** Completes with false if nothing is due. */
+  private CompletableFuture<Boolean> proposeDue(Server running) {
+    List<Command.Expiry> due = findDue(running.isLeader.getAsBoolean());
+    return due.isEmpty()
+        ? CompletableFuture.completedFuture(false)
+        : running.proposer.apply(new Command.Expire(due)).thenApply(applied -> true);
   }
 
-  /** A request may still be in flight, but the stamps make a second one harmless. */
-  private synchronized void planRetry() {
-    isProposing = false;
-    wakeAt = NEVER;
-    wakeForFirst(RETRY_NANOS);
-  }
-
-  private synchronized List<Command.Expiry> takeDue(long plannedAt, boolean isLeader) {
+  private synchronized List<Command.Expiry> findDue(boolean isLeader) {
     List<Command.Expiry> due = new ArrayList<>();
-    if (plannedAt != wakeAt) {
-      return due;
-    }
-    wakeAt = NEVER;
     long now = now();
     for (Timer timer : queue) {
       if (timer.dueAt > now - (isLeader ? 0 : FOLLOWER_DELAY_NANOS) || due.size() == batchSize) {
@@ -215,20 +200,20 @@ public final class LeaseExpirer implements LeaseObserver {
       due.add(new Command.Expiry(
           timer.id, timer.stamp, Math.min(millisLeft, Bounds.MAX_HANDLE_LEASE.toMillis())));
     }
-    isProposing = !due.isEmpty();
-    wakeForFirst(RETRY_NANOS);
     return due;
   }
 
-  private synchronized void proposed(@Nullable Throwable failure) {
+  /** A failed request may still be in flight, but the stamps make a second one harmless. */
+  private synchronized void endRound(@Nullable Boolean hasProposed, @Nullable Throwable failure) {
     isProposing = false;
     RuntimeException cause = failure == null ? null : Failures.unwrap(failure);
     if (cause instanceof NodeStoppedException) {
       server = null;
-    } else if (cause instanceof CommandFailedException) {
+    }
+    wakeForFirst(hasProposed != null && hasProposed ? 0 : RETRY_NANOS);
+    if (cause instanceof CommandFailedException) {
       batchSize = Math.max(1, batchSize / 2); // The command may exceed maxCommandBytes.
     }
-    wakeForFirst(cause == null ? 0 : RETRY_NANOS);
   }
 
   private long after(long millis) {

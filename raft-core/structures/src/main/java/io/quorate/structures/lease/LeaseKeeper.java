@@ -3,6 +3,7 @@ package io.quorate.structures.lease;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.quorate.concurrent.MemoryRetry;
 import io.quorate.structures.LockOwnershipLostException;
 import io.quorate.structures.lease.Lease.Phase;
 import io.quorate.structures.request.Failures;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,8 +51,6 @@ public final class LeaseKeeper {
 
   /** The running tasks that tell holders of their loss, by the numbers of the leases. */
   private final Map<Long, CompletableFuture<?>> telling = new HashMap<>();
-
-  private final Runnable nextTick = this::planNextTick;
 
   private long lastNumber;
   private boolean isTicking;
@@ -260,7 +260,6 @@ public final class LeaseKeeper {
   }
 
   private void tick() {
-    Ticker.planSurely(nextTick);
     List<Lease> all;
     synchronized (this) {
       all = List.copyOf(leases.values());
@@ -276,17 +275,14 @@ public final class LeaseKeeper {
     }
   }
 
-  private synchronized void planNextTick() {
-    if (leases.isEmpty()) {
-      isTicking = false;
-    } else {
-      scheduler.schedule(this::tick, tickNanos);
-    }
+  private synchronized long nextTickNanos() {
+    isTicking = !leases.isEmpty();
+    return isTicking ? tickNanos : Ticker.STOP;
   }
 
   private synchronized void tickLater() {
     if (!isTicking) {
-      scheduler.schedule(this::tick, tickNanos);
+      scheduler.repeat(this::tick, tickNanos, this::nextTickNanos);
       isTicking = true;
     }
   }
@@ -343,13 +339,14 @@ public final class LeaseKeeper {
       lost.fire();
       afterwards.run();
     };
-    CompletableFuture<?> task = Failures.despiteFullHeap(() -> {
+    Supplier<CompletableFuture<?>> forgetAndTell = MemoryRetry.supplier(() -> {
       forget(lease);
       // Components that know nothing of each other share the lease of their process.
       return lease.lock.isOfProcess()
           ? lost.fireSeparately(scheduler.losses(), afterwards)
           : CompletableFuture.runAsync(tell, scheduler.losses());
     });
+    CompletableFuture<?> task = forgetAndTell.get();
     telling.put(lease.id.number(), task);
     CompletableFuture<?> unused = task.thenRun(() -> told(lease));
   }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.structures.lease;
 
+import io.quorate.concurrent.MemoryRetry;
 import io.quorate.spi.RequestFuture;
-import io.quorate.structures.request.Failures;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -11,6 +11,7 @@ import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class LossSignal {
   private static final int KEPT = 64;
+
+  // Nobody else would tell the holder.
+  private static final Consumer<LossSignal> FIRE =
+      MemoryRetry.consumer(signal -> completeAll(signal.takeAll()));
+  private static final Consumer<LossFuture> COMPLETE =
+      MemoryRetry.consumer(future -> future.complete(null));
 
   private final List<LossFuture> futures = new ArrayList<>();
 
@@ -80,23 +87,17 @@ final class LossSignal {
    * block, so the futures without any go ahead.
    */
   void fire() {
-    List<LossFuture> open = null;
-    while (true) {
-      try {
-        open = open == null ? takeAll() : open;
-        for (LossFuture future : open) {
-          if (!future.hasStage) {
-            future.complete(null);
-          }
-        }
-        for (LossFuture future : open) {
-          future.complete(null);
-        }
-        return;
-      } catch (OutOfMemoryError e) {
-        RequestFuture.awaitMemory(); // Nobody else would tell the holder.
+    FIRE.accept(this);
+  }
+
+  /** Uses no iterator, because the futures cannot be taken again after a lack of memory. */
+  private static void completeAll(List<LossFuture> open) {
+    for (int i = 0; i < open.size(); i++) {
+      if (!open.get(i).hasStage) {
+        COMPLETE.accept(open.get(i));
       }
     }
+    open.forEach(COMPLETE);
   }
 
   /**
@@ -106,9 +107,9 @@ final class LossSignal {
   CompletableFuture<Void> fireSeparately(Executor tasks, Runnable afterwards) {
     CompletableFuture<Void> told = new CompletableFuture<>();
     CompletableFuture<Void> done = told.thenRun(afterwards);
-    Supplier<List<LossFuture>> take = this::takeAll;
+    Supplier<List<LossFuture>> take = MemoryRetry.supplier(this::takeAll);
     Relay relay = new Relay(tasks, told);
-    tasks.execute(() -> relay.begin(Failures.despiteFullHeap(take)));
+    tasks.execute(() -> relay.begin(take.get()));
     return done;
   }
 
@@ -174,14 +175,8 @@ final class LossSignal {
     }
 
     private void complete(int from, int until) {
-      int i = from;
-      while (i < until) {
-        try {
-          open.get(i).complete(null);
-          i++;
-        } catch (OutOfMemoryError e) {
-          RequestFuture.awaitMemory();
-        }
+      for (int i = from; i < until; i++) {
+        COMPLETE.accept(open.get(i));
       }
       boolean isLast;
       synchronized (this) {

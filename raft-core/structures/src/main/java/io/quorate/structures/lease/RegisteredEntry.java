@@ -38,8 +38,11 @@ public final class RegisteredEntry implements Session.Activity {
 
   private final Session session;
   private final MapKey key;
-  private final Runnable nextTick = this::planTick;
   private final Runnable round = this::beginRound;
+  private final Runnable roundSoon;
+
+  /** Only the timer uses this field. */
+  private CompletableFuture<Boolean> lastRound = CompletableFuture.completedFuture(true);
 
   // Guarded by this.
   private Bytes value;
@@ -56,7 +59,6 @@ public final class RegisteredEntry implements Session.Activity {
   private long tried;
 
   private @Nullable Acquisition claim;
-  private boolean isRunning;
 
   /** Why the registration has ended, or null. */
   private @Nullable RuntimeException end;
@@ -65,6 +67,7 @@ public final class RegisteredEntry implements Session.Activity {
     this.session = session;
     this.key = key;
     this.value = value;
+    this.roundSoon = session.scheduler().trigger(round);
   }
 
   public static RegisteredEntry start(Session session, MapKey key, Bytes value) {
@@ -72,7 +75,7 @@ public final class RegisteredEntry implements Session.Activity {
     if (!session.register(entry)) {
       throw Failures.closed();
     }
-    session.scheduler().runSurely(entry::tick);
+    session.scheduler().repeat(entry.round, 0, entry::nextTickNanos);
     return entry;
   }
 
@@ -124,37 +127,22 @@ public final class RegisteredEntry implements Session.Activity {
     return removed;
   }
 
-  private void tick() {
-    Ticker.planSurely(nextTick);
-    beginRound();
-  }
-
-  private synchronized void planTick() {
-    if (end == null) {
-      long nanos = session.keeper().length().toNanos() / 4;
-      session.scheduler().schedule(this::tick, Math.min(nanos, Scheduler.MAX_DELAY_NANOS));
-    }
+  private synchronized long nextTickNanos() {
+    long nanos = session.keeper().length().toNanos() / 4;
+    return end == null ? Math.min(nanos, Scheduler.MAX_DELAY_NANOS) : Ticker.STOP;
   }
 
   private void beginRound() {
     long number;
     synchronized (this) {
-      if (isRunning || end != null) {
+      if (!lastRound.isDone() || end != null) {
         return;
       }
-      isRunning = true;
       number = wanted;
     }
-    try {
-      CompletableFuture<?> unused = lease()
-          .thenCompose(this::checkInTurn)
-          .handle((isDone, failure) -> {
-            endRound(number, failure == null && isDone, failure);
-            return null;
-          });
-    } catch (RuntimeException | OutOfMemoryError e) {
-      endRound(number, /* isDone= */ false, e);
-    }
+    lastRound = Failures.attempt(() -> lease().thenCompose(this::checkInTurn));
+    CompletableFuture<?> unused = lastRound.whenComplete(
+        (isDone, failure) -> endRound(number, failure == null && isDone, failure));
   }
 
   private synchronized CompletableFuture<Lease> lease() {
@@ -174,7 +162,7 @@ public final class RegisteredEntry implements Session.Activity {
       CompletableFuture<?> unused = claim
           .result
           .thenCompose(granted -> session.keeper().keepAsRegistration(granted.orElseThrow()))
-          .thenRun(() -> session.scheduler().runSurely(round));
+          .thenRun(roundSoon);
     }
     return claim.result.thenApply(Optional::orElseThrow);
   }
@@ -243,7 +231,6 @@ public final class RegisteredEntry implements Session.Activity {
   private void endRound(long number, boolean isDone, @Nullable Throwable failure) {
     boolean isBehind;
     synchronized (this) {
-      isRunning = false;
       if (end != null) {
         return;
       }
@@ -255,7 +242,7 @@ public final class RegisteredEntry implements Session.Activity {
     } else if (cause != null && !Failures.isTransient(cause)) {
       tell(number, cause); // The next tick tries again.
     } else if (isDone && isBehind) {
-      session.scheduler().runSurely(round);
+      roundSoon.run();
     } else if (!isDone && (isBehind || cause == null)) {
       session.retryLater(round);
     }

@@ -112,37 +112,25 @@ final class RegistrationTimers {
   private void planLook(long leaseNanos) {
     if (server != null) {
       Look look = new Look(server, ticker.nanos() + leaseNanos / LOOKS);
-      ticker.schedule(look, leaseNanos / LOOKS);
+      ticker.schedule(look.task, leaseNanos / LOOKS);
       current = look;
     }
   }
 
-  private final class Look implements Runnable {
+  private final class Look {
     final LeaseExpirer.Server running;
     final long plannedAt;
-    final Runnable retry = () -> ticker.schedule(this, RETRY_NANOS);
+    final Runnable task = Failures.prepare(this::probeIfNeeded, (done, failure) -> onEnd(failure));
 
     Look(LeaseExpirer.Server running, long plannedAt) {
       this.running = running;
       this.plannedAt = plannedAt;
     }
 
-    @Override
-    public void run() {
-      try {
-        if (needsProbe()) {
-          CompletableFuture<?> unused = Failures.attempt(
-                  () -> running.proposer().apply(PROBE).thenRun(this::onCommitted))
-              .handle((done, failure) -> {
-                if (failure != null) {
-                  onFailure(failure);
-                }
-                return null;
-              });
-        }
-      } catch (OutOfMemoryError e) {
-        Ticker.planSurely(retry);
-      }
+    private CompletableFuture<Void> probeIfNeeded() {
+      return needsProbe()
+          ? running.proposer().apply(PROBE).thenRun(this::onCommitted)
+          : CompletableFuture.completedFuture(null);
     }
 
     private boolean needsProbe() {
@@ -176,10 +164,9 @@ final class RegistrationTimers {
       }
     }
 
-    private void onFailure(Throwable failure) {
-      if (!(failure instanceof NodeStoppedException
-          || failure.getCause() instanceof NodeStoppedException)) {
-        Ticker.planSurely(retry);
+    private void onEnd(@Nullable Throwable failure) {
+      if (failure != null && !(Failures.unwrap(failure) instanceof NodeStoppedException)) {
+        ticker.schedule(task, RETRY_NANOS);
       }
     }
   }

@@ -3,7 +3,6 @@ package io.quorate.structures.listener;
 
 import io.quorate.NodeStoppedException;
 import io.quorate.structures.ConnectionState;
-import io.quorate.structures.LimitExceededException;
 import io.quorate.structures.Subscription;
 import io.quorate.structures.request.Failures;
 import io.quorate.structures.request.Scheduler;
@@ -40,7 +39,6 @@ public final class ConnectionMonitor {
   private final Session session;
   private final Scheduler scheduler;
   private final long periodNanos;
-  private final Runnable nextTick = this::planNextTick;
   private final Set<Listener> listeners = new LinkedHashSet<>();
 
   /** The present state, or null until the first read has had its time. */
@@ -60,41 +58,30 @@ public final class ConnectionMonitor {
   }
 
   public Subscription add(Consumer<ConnectionState> consumer) {
-    Listener listener = new Listener(consumer);
-    if (!session.listenerPlaces().tryAcquire()) {
-      throw new LimitExceededException("the limit of " + session.group().maxListeners()
-          + " listeners of these Structures is reached");
-    }
-    synchronized (this) {
-      listeners.add(listener);
-    }
-    if (!session.register(listener)) {
-      listener.close();
-      throw Failures.closed();
-    }
-    start(listener);
-    return listener;
+    return new Listener(consumer).start();
   }
 
-  private synchronized void start(Listener listener) {
+  private synchronized void join(Listener listener) {
+    if (listener.isClosed()) {
+      return;
+    }
+    listeners.add(listener);
     if (!isTicking) {
       state = null;
       confirmedAt = scheduler.nanos() - periodNanos;
-      scheduler.schedule(this::tick, 0);
+      scheduler.repeat(this::tick, 0, this::nextTickNanos);
       isTicking = true;
     }
     listener.wake();
   }
 
+  private synchronized long nextTickNanos() {
+    // A stopped node never returns, and the timer's thread must be able to end.
+    isTicking = !listeners.isEmpty() && !(hasNodeStopped && state == ConnectionState.DISCONNECTED);
+    return isTicking ? periodNanos / TICKS_IN_PERIOD : Ticker.STOP;
+  }
+
   private void tick() {
-    synchronized (this) {
-      // A stopped node never returns, and the timer's thread must be able to end.
-      if (listeners.isEmpty() || (hasNodeStopped && state == ConnectionState.DISCONNECTED)) {
-        isTicking = false;
-        return;
-      }
-    }
-    Ticker.planSurely(nextTick);
     boolean isReadDue;
     synchronized (this) {
       long age = scheduler.nanos() - confirmedAt;
@@ -108,10 +95,6 @@ public final class ConnectionMonitor {
       read = Failures.attempt(() -> session.group().read(PROBE))
           .whenComplete((result, failure) -> onAnswer(sentAt, failure));
     }
-  }
-
-  private void planNextTick() {
-    scheduler.schedule(this::tick, periodNanos / TICKS_IN_PERIOD);
   }
 
   private void onAnswer(long sentAt, @Nullable Throwable failure) {
@@ -138,9 +121,8 @@ public final class ConnectionMonitor {
   }
 
   /** One listener. The lock of the {@code ConnectionMonitor} guards its fields. */
-  private final class Listener implements Subscription, Session.Activity {
+  private final class Listener extends RegisteredListener {
     private final Consumer<ConnectionState> consumer;
-    private final CompletableFuture<Void> ready = session.newWait();
     private final Runnable task = this::tell;
     private @Nullable ConnectionState told;
 
@@ -150,6 +132,7 @@ public final class ConnectionMonitor {
     private boolean isRunning;
 
     Listener(Consumer<ConnectionState> consumer) {
+      super(ConnectionMonitor.this.session);
       this.consumer = consumer;
     }
 
@@ -174,7 +157,7 @@ public final class ConnectionMonitor {
       } finally {
         synchronized (ConnectionMonitor.this) {
           isRunning = false;
-          if (listeners.contains(this)) {
+          if (!isClosed()) {
             wake();
           }
         }
@@ -185,7 +168,7 @@ public final class ConnectionMonitor {
       synchronized (ConnectionMonitor.this) {
         told = untold;
         untold = state == told ? null : state;
-        return listeners.contains(this) ? told : null;
+        return isClosed() ? null : told;
       }
     }
 
@@ -203,21 +186,15 @@ public final class ConnectionMonitor {
     }
 
     @Override
-    public void close() {
-      synchronized (ConnectionMonitor.this) {
-        if (!listeners.remove(this)) {
-          return;
-        }
-      }
-      session.listenerPlaces().release();
-      session.unregister(this);
-      ready.completeExceptionally(new IllegalStateException("the listener is closed"));
+    void proceed() {
+      join(this);
     }
 
     @Override
-    public CompletableFuture<?> stop() {
-      close();
-      return CompletableFuture.completedFuture(null);
+    void leave() {
+      synchronized (ConnectionMonitor.this) {
+        listeners.remove(this);
+      }
     }
   }
 }

@@ -2,38 +2,28 @@
 package io.quorate.structures.listener;
 
 import io.quorate.NodeStoppedException;
-import io.quorate.structures.LimitExceededException;
-import io.quorate.structures.Subscription;
 import io.quorate.structures.request.Failures;
 import io.quorate.structures.session.Session;
 import io.quorate.text.SafeLogger;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * The life of one listener, which ends only when it is closed. A listener asks for news when its
- * last call has returned, so a slow one causes no backlog.
+ * The life of one listener of the replicated state, which ends only when it is closed. A listener
+ * asks for news when its last call has returned, so a slow one causes no backlog.
  */
-public abstract class ListenerLifecycle implements Subscription, Session.Activity {
+public abstract class ListenerLifecycle extends RegisteredListener {
   private static final SafeLogger LOG = SafeLogger.of(ListenerLifecycle.class);
 
   /** No token or version is negative. */
   static final long NOTHING_KNOWN = -1;
 
-  final Session session;
   private final Object subject;
-  private final CompletableFuture<Void> ready;
-  private final AtomicBoolean isClosed = new AtomicBoolean();
 
   ListenerLifecycle(Session session, Object subject) {
-    this.session = session;
+    super(session);
     this.subject = subject;
-    this.ready = session.newWait();
   }
-
-  /** Asks for the first or the next news. */
-  abstract void proceed();
 
   /** Calls the user's code for an answer, on a thread for listeners. */
   abstract void take(SharedReads.Answer answer);
@@ -49,40 +39,10 @@ public abstract class ListenerLifecycle implements Subscription, Session.Activit
     return ready.copy();
   }
 
-  public final Subscription start() {
-    if (!session.listenerPlaces().tryAcquire()) {
-      throw new LimitExceededException("the limit of " + session.group().maxListeners()
-          + " listeners of these Structures is reached");
-    }
-    if (!session.register(this)) {
-      close();
-      throw Failures.closed();
-    }
-    proceed();
-    return this;
-  }
-
   @Override
-  public final void close() {
-    if (!isClosed.getAndSet(true)) {
-      session.listenerPlaces().release();
-      session.unregister(this);
-      session.reads().withdraw(this);
-      onClosed();
-      if (!ready.isDone()) {
-        ready.completeExceptionally(new IllegalStateException("the listener is closed"));
-      }
-    }
-  }
-
-  @Override
-  public final CompletableFuture<?> stop() {
-    close();
-    return CompletableFuture.completedFuture(null);
-  }
-
-  public final boolean isClosed() {
-    return isClosed.get();
+  final void leave() {
+    session.reads().withdraw(this);
+    onClosed();
   }
 
   final Runnable callFor(SharedReads.Answer answer) {

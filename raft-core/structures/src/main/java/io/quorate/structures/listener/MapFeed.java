@@ -38,6 +38,7 @@ final class MapFeed {
   private final NavigableMap<String, Set<PrefixSubscription>> byPrefix = new TreeMap<>();
   private final Set<PrefixSubscription> ahead = new LinkedHashSet<>();
   private final Runnable nextWatch = this::watch;
+  private final Runnable watchAgain;
   private volatile long cursor = ListenerLifecycle.NOTHING_KNOWN;
   private volatile boolean isEnded;
 
@@ -50,6 +51,7 @@ final class MapFeed {
     this.session = session;
     this.map = map;
     this.prefix = prefix;
+    this.watchAgain = session.scheduler().trigger(nextWatch);
   }
 
   static String describe(String map, String prefix) {
@@ -108,7 +110,7 @@ final class MapFeed {
             result -> onPage(SharedReads.Answer.to(question, result)), this::onSilence))
         .whenComplete((done, failure) -> {
           if (failure == null) {
-            session.scheduler().runSurely(nextWatch);
+            watchAgain.run();
           } else if (!isEnded) {
             session.retryListener(describe(map, prefix), failure, nextWatch);
           }

@@ -3,7 +3,7 @@ package io.quorate.structures.listener;
 
 import static java.util.Objects.requireNonNull;
 
-import io.quorate.spi.RequestFuture;
+import io.quorate.concurrent.MemoryRetry;
 import io.quorate.structures.session.Session;
 import io.quorate.structures.state.Page;
 import java.util.function.Consumer;
@@ -38,6 +38,7 @@ public final class PrefixSubscription extends ListenerLifecycle {
   final String prefix;
   private final MapFeeds feeds;
   private final PrefixView view;
+  private final Runnable askNext;
 
   // Guarded by feeds.
   private @Nullable MapFeed feed;
@@ -61,6 +62,7 @@ public final class PrefixSubscription extends ListenerLifecycle {
     this.prefix = prefix;
     this.feeds = session.feeds();
     this.view = new PrefixView(map, prefix, key -> call(listener, key));
+    this.askNext = MemoryRetry.runnable(() -> session.reads().ask(view.next(), this));
   }
 
   @Override
@@ -147,14 +149,7 @@ public final class PrefixSubscription extends ListenerLifecycle {
 
   /** Sends the next question. It waits while the heap is full, so the caller holds no monitor. */
   void ask() {
-    while (true) {
-      try {
-        session.reads().ask(view.next(), this);
-        return;
-      } catch (OutOfMemoryError e) {
-        RequestFuture.awaitMemory();
-      }
-    }
+    askNext.run();
   }
 
   @Override

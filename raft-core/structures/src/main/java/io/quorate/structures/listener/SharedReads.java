@@ -3,13 +3,14 @@ package io.quorate.structures.listener;
 
 import static java.util.Objects.requireNonNull;
 
-import io.quorate.spi.RequestFuture;
+import io.quorate.concurrent.MemoryRetry;
 import io.quorate.structures.request.Failures;
 import io.quorate.structures.request.Group;
 import io.quorate.structures.request.Scheduler;
 import io.quorate.structures.state.Page;
 import io.quorate.structures.state.Question;
 import io.quorate.structures.state.Result;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -19,6 +20,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * The reads of the listeners of one process, and the budget for the answers that wait for a thread.
@@ -48,8 +51,10 @@ public final class SharedReads {
   }
 
   private final Group group;
-  private final Scheduler scheduler;
-  private final Runnable send = this::send;
+  private final Runnable planSend;
+  private final Consumer<Runnable> execute;
+  private final BiConsumer<Answer, List<Runnable>> delivery =
+      MemoryRetry.biConsumer(this::chargeAndExecute);
 
   // Guarded by this.
   private final Map<Question, Set<ListenerLifecycle>> asked = new LinkedHashMap<>();
@@ -60,7 +65,8 @@ public final class SharedReads {
 
   public SharedReads(Group group, Scheduler scheduler) {
     this.group = group;
-    this.scheduler = scheduler;
+    this.planSend = scheduler.trigger(this::send);
+    this.execute = MemoryRetry.consumer(call -> scheduler.callbacks().execute(call));
   }
 
   /** Asks for a listener that has no other question, and no call under way. */
@@ -91,20 +97,18 @@ public final class SharedReads {
    * because a listener without its call would never ask again.
    */
   void deliver(Answer answer, List<Runnable> calls) {
-    AtomicInteger waiting = null;
-    int next = 0;
-    while (next < calls.size()) {
-      try {
-        if (waiting == null) {
-          waiting = new AtomicInteger(calls.size());
-          charge(answer.bytes());
-        }
-        scheduler.callbacks().execute(counted(calls.get(next), waiting, answer.bytes()));
-        next++;
-      } catch (OutOfMemoryError e) {
-        RequestFuture.awaitMemory();
-      }
+    if (!calls.isEmpty()) {
+      delivery.accept(answer, calls);
     }
+  }
+
+  /** Allocates before it charges, so that it can be repeated. */
+  private void chargeAndExecute(Answer answer, List<Runnable> calls) {
+    AtomicInteger waiting = new AtomicInteger(calls.size());
+    List<Runnable> counted = new ArrayList<>(calls);
+    counted.replaceAll(call -> counted(call, waiting, answer.bytes()));
+    charge(answer.bytes());
+    counted.forEach(execute);
   }
 
   private Runnable counted(Runnable call, AtomicInteger waiting, long bytes) {
@@ -130,7 +134,7 @@ public final class SharedReads {
       }
       isSendPlanned = true;
     }
-    scheduler.runSurely(send);
+    planSend.run();
   }
 
   private boolean maySend() {

@@ -4,7 +4,7 @@ package io.quorate.structures.request;
 import io.quorate.CommandFailedException;
 import io.quorate.NodeStoppedException;
 import io.quorate.RaftException;
-import io.quorate.spi.RequestFuture;
+import io.quorate.concurrent.MemoryRetry;
 import io.quorate.structures.LimitExceededException;
 import io.quorate.structures.LockOwnershipLostException;
 import io.quorate.structures.state.Result;
@@ -13,7 +13,9 @@ import io.quorate.text.Printable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The meaning of failed and refused requests. */
 public final class Failures {
@@ -90,14 +92,24 @@ public final class Failures {
     }
   }
 
-  /** Repeats a step until the heap has room for it. A full heap is a likely cause of a loss. */
-  public static <T> T despiteFullHeap(Supplier<T> step) {
-    while (true) {
+  /**
+   * Returns a task that sends a request and reports its end, even if the request throws or the heap
+   * is full. The report is repeated while it lacks memory.
+   */
+  public static <T> Runnable prepare(
+      Supplier<? extends CompletableFuture<? extends T>> request,
+      BiConsumer<@Nullable T, @Nullable Throwable> onEnd) {
+    BiConsumer<@Nullable T, @Nullable Throwable> report = MemoryRetry.biConsumer(onEnd);
+    return () -> {
       try {
-        return step.get();
-      } catch (OutOfMemoryError e) {
-        RequestFuture.awaitMemory();
+        // After a failure, whenComplete would need memory, and could cause a second report.
+        CompletableFuture<?> unused = request.get().handle((value, failure) -> {
+          report.accept(value, failure);
+          return null;
+        });
+      } catch (RuntimeException | OutOfMemoryError e) {
+        report.accept(null, e);
       }
-    }
+    };
   }
 }

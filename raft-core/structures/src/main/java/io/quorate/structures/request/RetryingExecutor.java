@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.structures.request;
 
-import io.quorate.spi.RequestFuture;
+import io.quorate.concurrent.MemoryRetry;
 import io.quorate.text.SafeLogger;
 import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * An executor that loses no task if no thread can start. Such a task runs on the reserved thread,
@@ -26,10 +27,10 @@ public final class RetryingExecutor implements Executor {
   private static final long WARNING_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final Executor threads;
-  private final Executor reserve;
   private final Ticker ticker;
   private final Runnable turn = this::runTurn;
-  private final Runnable turnOfReserve = this::runOnReserve;
+  private final Consumer<Runnable> enqueue = MemoryRetry.consumer(this::add);
+  private final Runnable callReserve;
 
   // Guarded by this. An ArrayDeque would lose its content if it could not grow.
   private final Queue<Runnable> tasks = new LinkedBlockingQueue<>();
@@ -37,7 +38,7 @@ public final class RetryingExecutor implements Executor {
   /** Number of tasks for which no thread has accepted a turn. */
   private int owed;
 
-  private boolean isPaused;
+  private volatile boolean isPaused;
   private boolean isReserveCalled;
   private long nextWarningAt;
 
@@ -48,30 +49,22 @@ public final class RetryingExecutor implements Executor {
    */
   public RetryingExecutor(Executor threads, Executor reserve, Ticker ticker) {
     this.threads = threads;
-    this.reserve = reserve;
+    Runnable turnOfReserve = this::runOnReserve;
+    this.callReserve = MemoryRetry.runnable(() -> reserve.execute(turnOfReserve));
     this.ticker = ticker;
     this.nextWarningAt = ticker.nanos();
   }
 
   @Override
   public void execute(Runnable task) {
-    if (!add(task) || !offerTurn()) {
+    enqueue.accept(task);
+    if (isPaused || !offerTurn()) {
       owe();
     }
   }
 
-  /** Returns whether the threads may be tried. */
-  private boolean add(Runnable task) {
-    while (true) {
-      try {
-        synchronized (this) {
-          tasks.add(task);
-          return !isPaused;
-        }
-      } catch (OutOfMemoryError e) {
-        RequestFuture.awaitMemory();
-      }
-    }
+  private synchronized void add(Runnable task) {
+    tasks.add(task);
   }
 
   private boolean offerTurn() {
@@ -98,16 +91,11 @@ public final class RetryingExecutor implements Executor {
   }
 
   private void owe() {
-    boolean mustCall = noteDebt();
-    while (mustCall) {
+    if (noteDebt()) {
       try {
-        reserve.execute(turnOfReserve);
-        return;
-      } catch (OutOfMemoryError e) {
-        RequestFuture.awaitMemory();
+        callReserve.run();
       } catch (RejectedExecutionException e) {
         runOnReserve(); // The structures have ended, so only this thread is left.
-        return;
       }
     }
   }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.structures.request;
 
-import io.quorate.spi.RequestFuture;
 import io.quorate.structures.session.Session;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -10,21 +9,6 @@ import java.util.concurrent.Executor;
 public interface Scheduler extends Ticker {
   /** A task cannot be cancelled, so a longer wait takes steps that let go of what has ended. */
   long MAX_DELAY_NANOS = 10_000_000_000L;
-
-  /**
-   * Runs a task on the timer that must not be lost. It waits while the heap is full, so the caller
-   * must hold no monitor: the threads that could free memory may need it.
-   */
-  default void runSurely(Runnable task) {
-    while (true) {
-      try {
-        schedule(task, 0);
-        return;
-      } catch (OutOfMemoryError e) {
-        RequestFuture.awaitMemory();
-      }
-    }
-  }
 
   /** Returns the executor for listeners, which may block. It also works after the close. */
   Executor callbacks();

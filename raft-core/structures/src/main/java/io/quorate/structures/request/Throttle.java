@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 /** Limits the requests in flight, and lets the others take turns. Safe for use by any thread. */
 public final class Throttle {
   private final Scheduler scheduler;
-  private final Queue<Supplier<CompletableFuture<?>>> waiting = new ConcurrentLinkedQueue<>();
+  private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
   private final Runnable sendNext = this::sendNext;
   private int free;
 
@@ -20,28 +20,20 @@ public final class Throttle {
 
   /** Sends a request now, or when it is its turn. A request that throws counts as ended. */
   public void submit(Supplier<CompletableFuture<?>> request) {
+    // On the timer, because requests that end at once would otherwise nest.
+    Runnable send = Failures.prepare(request, (value, failure) -> scheduler.schedule(sendNext, 0));
     synchronized (this) {
       if (free == 0) {
-        waiting.add(request);
+        waiting.add(send);
         return;
       }
       free--;
     }
-    send(request);
-  }
-
-  private void send(Supplier<CompletableFuture<?>> request) {
-    try {
-      // On the timer, because requests that end at once would otherwise nest.
-      CompletableFuture<?> unused =
-          request.get().whenComplete((value, failure) -> scheduler.runSurely(sendNext));
-    } catch (RuntimeException | OutOfMemoryError e) {
-      scheduler.runSurely(sendNext);
-    }
+    send.run();
   }
 
   private void sendNext() {
-    Supplier<CompletableFuture<?>> next;
+    Runnable next;
     synchronized (this) {
       next = waiting.poll();
       if (next == null) {
@@ -49,6 +41,6 @@ public final class Throttle {
         return;
       }
     }
-    send(next);
+    next.run();
   }
 }

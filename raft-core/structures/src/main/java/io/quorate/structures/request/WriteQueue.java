@@ -9,6 +9,7 @@ import io.quorate.structures.state.Result;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +22,7 @@ public final class WriteQueue {
   private static final int WRITE_OVERHEAD = 512;
 
   private record Write(
-      Command command,
+      Supplier<CompletableFuture<Applied<Result>>> request,
       long bytes,
       CompletableFuture<Void> passed,
       CompletableFuture<CompletableFuture<Applied<Result>>> sent) {}
@@ -66,7 +67,11 @@ public final class WriteQueue {
   private CompletableFuture<Applied<Result>> enqueue(
       Command command, CompletableFuture<Void> passed) {
     long bytes = (long) WRITE_OVERHEAD + Formats.COMMANDS.encode(command).size();
-    Write write = new Write(command, bytes, passed, probe.newIncompleteFuture());
+    Write write = new Write(
+        () -> passed.thenCompose(open -> group.propose(command)),
+        bytes,
+        passed,
+        probe.newIncompleteFuture());
     if (add(write)) {
       CompletableFuture<?> unused = passed.whenComplete((open, failure) -> {
         if (failure != null) {
@@ -105,12 +110,9 @@ public final class WriteQueue {
 
   private void sendDue() {
     for (Write write = beginFirst(); write != null; write = beginFirst()) {
-      Command command = write.command;
       CompletableFuture<Applied<Result>> outcome;
       try {
-        outcome = write.passed.thenCompose(open -> group.propose(command));
-      } catch (OutOfMemoryError e) {
-        outcome = CompletableFuture.failedFuture(e);
+        outcome = Failures.attempt(write.request);
       } finally {
         endFirst();
       }

@@ -34,6 +34,13 @@
  *
  * <p>The monitors of the listeners and of the {@code LeaseExpirer} nest only with the last of
  * these.
+ *
+ * <h2>A full heap</h2>
+ *
+ * A periodic task uses {@code Ticker.repeat}, so its next turn makes up for a failed one. A request
+ * whose end must start the next one uses {@code Failures.prepare}. Both wait for memory through
+ * {@code MemoryRetry}, outside all monitors. A thread waits for memory inside a monitor only while
+ * it hands over a callback, such as the news of a loss.
  */
 @NullMarked
 package io.quorate.structures.session;

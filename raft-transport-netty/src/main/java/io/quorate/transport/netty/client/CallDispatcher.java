@@ -9,8 +9,8 @@ import io.quorate.client.LastWrite;
 import io.quorate.client.PredecessorField;
 import io.quorate.client.RetriedCommand;
 import io.quorate.client.RetryState.Next;
+import io.quorate.concurrent.MemoryRetry;
 import io.quorate.session.SessionLimits;
-import io.quorate.spi.RequestFuture;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.client.RequestSender.Kind;
 import io.quorate.transport.netty.link.RequestFailedException;
@@ -69,6 +69,9 @@ final class CallDispatcher {
   private long resultAt = System.nanoTime() - MOVING_NANOS;
   private long copiedAt = resultAt;
 
+  /** Only a sweep ends a call whose other steps have lacked memory. */
+  private final Runnable planSweep = MemoryRetry.runnable(this::sweepLater);
+
   private boolean isSweepPlanned;
   private long checkWriteAt = System.nanoTime();
 
@@ -114,7 +117,7 @@ final class CallDispatcher {
       call.future.failSurely(e);
       return;
     }
-    planSweep();
+    planSweep.run();
     if (call instanceof CommandCall<?> command) {
       session.add(command);
       return;
@@ -125,21 +128,14 @@ final class CallDispatcher {
     send(call);
   }
 
-  /**
-   * Waits for memory if it must, because only a sweep ends a call whose other steps have failed.
-   */
-  private void planSweep() {
-    while (!isSweepPlanned && !open.isEmpty()) {
-      try {
-        timer.after(SWEEP_MILLIS, () -> {
-          isSweepPlanned = false;
-          planSweep();
-          sweep(System.nanoTime());
-        });
-        isSweepPlanned = true;
-      } catch (OutOfMemoryError e) {
-        RequestFuture.awaitMemory();
-      }
+  private void sweepLater() {
+    if (!isSweepPlanned && !open.isEmpty()) {
+      timer.after(SWEEP_MILLIS, () -> {
+        isSweepPlanned = false;
+        planSweep.run();
+        sweep(System.nanoTime());
+      });
+      isSweepPlanned = true;
     }
   }
 

@@ -2,12 +2,11 @@
 package io.quorate.transport.netty.threads;
 
 import io.netty.channel.EventLoop;
+import io.quorate.concurrent.MemoryRetry;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
@@ -22,19 +21,14 @@ public final class EventLoopQueue<T> {
   /** Largest number of items that the loop takes before it serves its sockets again. */
   private static final int MAX_AT_ONCE = 1024;
 
-  private static final long MEMORY_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
-
-  static {
-    LockSupport.parkNanos(0); // The JVM needs memory to link the first call.
-  }
-
-  private final EventLoop loop;
   private final Consumer<T> taker;
   private final Runnable afterBurst;
   private final Consumer<T> leftover;
   private final Queue<T> waiting = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean scheduled = new AtomicBoolean();
-  private final Runnable takeAll = this::takeAll;
+
+  /** Waits for memory if it must, because other threads rely on the flag. */
+  private final Runnable wakeLoop;
 
   /**
    * Creates an empty object.
@@ -46,7 +40,8 @@ public final class EventLoopQueue<T> {
    */
   public EventLoopQueue(
       EventLoop loop, Consumer<T> taker, Runnable afterBurst, Consumer<T> leftover) {
-    this.loop = loop;
+    Runnable takeAll = this::takeAll;
+    this.wakeLoop = MemoryRetry.runnable(() -> loop.execute(takeAll));
     this.taker = taker;
     this.afterBurst = afterBurst;
     this.leftover = leftover;
@@ -60,24 +55,12 @@ public final class EventLoopQueue<T> {
   private void schedule() {
     if (scheduled.compareAndSet(false, true)) {
       try {
-        execute();
+        wakeLoop.run();
       } catch (RejectedExecutionException e) {
         // Reset the flag before the queue is emptied. Items that were added before the reset are
         // handled here. After the reset, each thread handles its own item.
         scheduled.set(false);
         drain(leftover, Integer.MAX_VALUE);
-      }
-    }
-  }
-
-  /** Waits for memory if it must, because other threads rely on the flag. */
-  private void execute() {
-    while (true) {
-      try {
-        loop.execute(takeAll);
-        return;
-      } catch (OutOfMemoryError e) {
-        LockSupport.parkNanos(MEMORY_PAUSE_NANOS);
       }
     }
   }
