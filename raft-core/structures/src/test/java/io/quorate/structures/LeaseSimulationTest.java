@@ -93,10 +93,10 @@ class LeaseSimulationTest {
   @Test
   void aSeedAlwaysGivesTheSameRun() {
     Plan plan = plans(13, 100).findFirst().orElseThrow();
-    Trace first = new Trace();
-    Trace second = new Trace();
+    Trace first = Trace.hashed(null);
+    Trace second = Trace.hashed(null);
     assertThat(play(plan, Formats.COMMANDS, first)).isEqualTo(play(plan, Formats.COMMANDS, second));
-    assertThat(first.hash()).isEqualTo(second.hash());
+    assertThat(first.hash()).isNotZero().isEqualTo(second.hash());
   }
 
   @Test
