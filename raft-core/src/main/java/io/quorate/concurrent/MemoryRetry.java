@@ -11,13 +11,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Wrappers that repeat a step until the heap has room for it. They are for the few steps that
- * nobody else would repeat: completing a future, planning the next turn of a timer, and handing
- * over a callback. Other code lets the error pass, and relies on a timeout or on the next turn.
+ * nobody else would repeat: telling a holder of its loss, planning the next turn of a timer, and
+ * handing over a callback. Other code lets the error pass, and relies on a timeout or on the next
+ * turn.
  *
  * <p>Creating a wrapper loads this class and links the lambdas, so calling it needs no memory.
  * Create it before the change of state that makes the step necessary, usually in a field. The step
  * must be safe to repeat after each of its allocations. Avoid calling it inside a monitor, which a
  * thread that could free memory may need.
+ *
+ * <p>A static field is no place for a wrapper, because a class whose initialization lacks memory
+ * stays unusable. So {@code RequestFuture} and {@code PendingRequest}, which are too many for a
+ * wrapper each, have their own loops.
  */
 public final class MemoryRetry {
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -53,18 +58,13 @@ public final class MemoryRetry {
     return () -> repeat(once, NOTHING, NOTHING);
   }
 
-  /** Pauses between two attempts. The calling class must have created a wrapper before. */
-  public static void pause() {
-    LockSupport.parkNanos(PAUSE_NANOS);
-  }
-
   private static <A extends @Nullable Object, B extends @Nullable Object, R> R repeat(
       BiFunction<A, B, R> step, A a, B b) {
     while (true) {
       try {
         return step.apply(a, b);
       } catch (OutOfMemoryError e) {
-        pause();
+        LockSupport.parkNanos(PAUSE_NANOS);
       }
     }
   }

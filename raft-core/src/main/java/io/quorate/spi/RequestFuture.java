@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.spi;
 
-import io.quorate.concurrent.MemoryRetry;
 import io.quorate.concurrent.Waits;
 import io.quorate.model.Internal;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.BiConsumer;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -25,8 +24,11 @@ import java.util.function.BooleanSupplier;
 @Internal
 @SuppressWarnings("InvalidBlockTag")
 public class RequestFuture<T> extends CompletableFuture<T> {
-  private static final BiConsumer<RequestFuture<?>, Throwable> FAIL =
-      MemoryRetry.biConsumer(RequestFuture::completeExceptionally);
+  private static final long MEMORY_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+  static {
+    LockSupport.parkNanos(0); // The JVM needs memory to link the first call.
+  }
 
   private final BooleanSupplier onLibraryThread;
 
@@ -79,12 +81,22 @@ public class RequestFuture<T> extends CompletableFuture<T> {
 
   /** Fails this future unless it is done, and calls its callbacks. Waits if the heap is full. */
   public void failSurely(Throwable failure) {
-    FAIL.accept(this, failure);
+    while (true) {
+      try {
+        completeExceptionally(failure);
+        return;
+      } catch (OutOfMemoryError e) {
+        awaitMemory();
+      }
+    }
   }
 
-  /** Pauses before a step is repeated that has lacked memory. */
+  /**
+   * Pauses before a step is repeated that has lacked memory, and without which a future would never
+   * complete. A class of its own could not be loaded at that time.
+   */
   public static void awaitMemory() {
-    MemoryRetry.pause();
+    LockSupport.parkNanos(MEMORY_PAUSE_NANOS);
   }
 
   /** Returns whether the calling thread completes such futures. */

@@ -4,7 +4,6 @@ package io.quorate.runtime.request;
 import io.quorate.NodeStoppedException;
 import io.quorate.NotLeaderException;
 import io.quorate.RaftException;
-import io.quorate.concurrent.MemoryRetry;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.worker.WorkerThread;
 import io.quorate.runtime.worker.Workers;
@@ -14,7 +13,6 @@ import io.quorate.text.SafeLogger;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,8 +24,6 @@ public abstract class PendingRequest<T> implements LoopTask {
 
   private static final SafeLogger LOG = SafeLogger.limited(PendingRequest.class);
 
-  private static final BiConsumer<PendingRequest<?>, @Nullable Throwable> FAIL =
-      MemoryRetry.biConsumer(PendingRequest::failUnlessEnded);
   private static final VarHandle ENDED;
 
   static {
@@ -105,12 +101,12 @@ public abstract class PendingRequest<T> implements LoopTask {
    * @param failure the failure, or null for that of {@link #timeout}
    */
   final void failSurely(@Nullable Throwable failure) {
-    FAIL.accept(this, failure);
-  }
-
-  private void failUnlessEnded(@Nullable Throwable failure) {
-    if (!isEnded()) {
-      fail(failure == null ? timeout() : failure);
+    while (!isEnded()) {
+      try {
+        fail(failure == null ? timeout() : failure);
+      } catch (OutOfMemoryError e) {
+        RequestFuture.awaitMemory();
+      }
     }
   }
 
@@ -144,7 +140,7 @@ public abstract class PendingRequest<T> implements LoopTask {
           }
           return;
         } catch (OutOfMemoryError e) {
-          MemoryRetry.pause();
+          RequestFuture.awaitMemory();
         } catch (Throwable e) {
           Failures.log(LOG, "a callback failed", e);
         }

@@ -6,6 +6,9 @@ import static io.quorate.structures.VirtualProcess.LOCK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fixtures.Jvm;
+import io.quorate.spi.RequestFuture;
+import io.quorate.structures.lease.LeaseExpirer;
+import io.quorate.structures.state.ClaimId;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -24,13 +27,25 @@ class RealHeapTest {
 
   @Test
   void timersAndCallbacksGoOnWhenMemoryReturns() throws Exception {
-    assertThat(Jvm.run(RealHeapTest.class, "-Xmx16m", "-XX:+UseSerialGC", "-XX:-UseTLAB"))
-        .contains("renewed: true", "told: true", "expired: true", "calls: 1", "shortages: 4");
+    assertThat(Jvm.run(
+            RealHeapTest.class,
+            "-Xmx16m",
+            "-XX:+UseSerialGC",
+            "-XX:-UseTLAB",
+            "-Dorg.slf4j.simpleLogger.defaultLogLevel=off"))
+        .contains(
+            "renewed: true",
+            "told: true",
+            "expired: true",
+            "calls: 1",
+            "proposals: 2",
+            "shortages: 5");
   }
 
   public static void main(String[] arguments) {
     renewAndLose(new VirtualProcess());
     expire(new VirtualProcess());
+    failExpiry(new VirtualProcess());
     listen(new VirtualProcess());
     System.out.println("shortages: " + shortages);
   }
@@ -58,6 +73,32 @@ class RealHeapTest {
     process.beforeSchedule = shortage();
     process.advance(LEASE);
     System.out.println("expired: " + !process.isTaken(LOCK));
+  }
+
+  /** A stage between the proposal and the expirer would need memory to pass the failure on. */
+  private static void failExpiry(VirtualProcess time) {
+    RequestFuture<Object> first = new RequestFuture<>(() -> false);
+    AtomicInteger proposals = new AtomicInteger();
+    LeaseExpirer expirer = new LeaseExpirer(time);
+    expirer.start(new LeaseExpirer.Server(
+        command -> proposals.incrementAndGet() == 1 ? first : new CompletableFuture<>(),
+        () -> true));
+    expirer.onRenewed(new ClaimId(1, 1), 1, 1);
+    time.advance(LEASE);
+    Runnable shortage = shortage();
+    time.beforeSchedule = shortage;
+    // The newest stage runs first.
+    CompletableFuture<?> unused = first.exceptionally(failure -> {
+      try {
+        shortage.run();
+      } catch (OutOfMemoryError e) {
+        // The heap stays full for the next stage.
+      }
+      return failure;
+    });
+    first.failSurely(new IllegalStateException());
+    time.advance(LEASE);
+    System.out.println("proposals: " + proposals);
   }
 
   private static void listen(VirtualProcess process) {

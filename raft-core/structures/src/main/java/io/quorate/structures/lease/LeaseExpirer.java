@@ -40,6 +40,7 @@ public final class LeaseExpirer implements LeaseObserver {
 
   private static final long RETRY_NANOS = MILLISECONDS.toNanos(50);
   private static final long NEVER = Long.MAX_VALUE;
+  private static final Object NOTHING_DUE = new Object();
 
   /** The way to the log. */
   public record Server(
@@ -176,17 +177,15 @@ public final class LeaseExpirer implements LeaseObserver {
         return;
       }
       wakeAt = NEVER;
-      isProposing = true;
     }
     round.run();
   }
 
-  /** Completes with false if nothing is due. */
-  private CompletableFuture<Boolean> proposeDue(Server running) {
+  private CompletableFuture<?> proposeDue(Server running) {
     List<Command.Expiry> due = findDue(running.isLeader.getAsBoolean());
     return due.isEmpty()
-        ? CompletableFuture.completedFuture(false)
-        : running.proposer.apply(new Command.Expire(due)).thenApply(applied -> true);
+        ? CompletableFuture.completedFuture(NOTHING_DUE)
+        : running.proposer.apply(new Command.Expire(due));
   }
 
   private synchronized List<Command.Expiry> findDue(boolean isLeader) {
@@ -200,17 +199,18 @@ public final class LeaseExpirer implements LeaseObserver {
       due.add(new Command.Expiry(
           timer.id, timer.stamp, Math.min(millisLeft, Bounds.MAX_HANDLE_LEASE.toMillis())));
     }
+    isProposing = !due.isEmpty();
     return due;
   }
 
   /** A failed request may still be in flight, but the stamps make a second one harmless. */
-  private synchronized void endRound(@Nullable Boolean hasProposed, @Nullable Throwable failure) {
+  private synchronized void endRound(@Nullable Object result, @Nullable Throwable failure) {
     isProposing = false;
     RuntimeException cause = failure == null ? null : Failures.unwrap(failure);
     if (cause instanceof NodeStoppedException) {
       server = null;
     }
-    wakeForFirst(hasProposed != null && hasProposed ? 0 : RETRY_NANOS);
+    wakeForFirst(cause == null && !NOTHING_DUE.equals(result) ? 0 : RETRY_NANOS);
     if (cause instanceof CommandFailedException) {
       batchSize = Math.max(1, batchSize / 2); // The command may exceed maxCommandBytes.
     }

@@ -27,9 +27,8 @@ final class LossSignal {
   private static final int KEPT = 64;
 
   // Nobody else would tell the holder.
-  private static final Consumer<LossSignal> FIRE =
-      MemoryRetry.consumer(signal -> completeAll(signal.takeAll()));
-  private static final Consumer<LossFuture> COMPLETE =
+  private final Supplier<List<LossFuture>> take = MemoryRetry.supplier(this::takeAll);
+  private final Consumer<LossFuture> complete =
       MemoryRetry.consumer(future -> future.complete(null));
 
   private final List<LossFuture> futures = new ArrayList<>();
@@ -87,17 +86,14 @@ final class LossSignal {
    * block, so the futures without any go ahead.
    */
   void fire() {
-    FIRE.accept(this);
-  }
-
-  /** Uses no iterator, because the futures cannot be taken again after a lack of memory. */
-  private static void completeAll(List<LossFuture> open) {
+    List<LossFuture> open = take.get();
+    // An iterator would need memory.
     for (int i = 0; i < open.size(); i++) {
       if (!open.get(i).hasStage) {
-        COMPLETE.accept(open.get(i));
+        complete.accept(open.get(i));
       }
     }
-    open.forEach(COMPLETE);
+    open.forEach(complete);
   }
 
   /**
@@ -107,7 +103,6 @@ final class LossSignal {
   CompletableFuture<Void> fireSeparately(Executor tasks, Runnable afterwards) {
     CompletableFuture<Void> told = new CompletableFuture<>();
     CompletableFuture<Void> done = told.thenRun(afterwards);
-    Supplier<List<LossFuture>> take = MemoryRetry.supplier(this::takeAll);
     Relay relay = new Relay(tasks, told);
     tasks.execute(() -> relay.begin(take.get()));
     return done;
@@ -117,7 +112,7 @@ final class LossSignal {
    * Each task starts the next before it runs any stage, so only stages that block need many
    * threads.
    */
-  private static final class Relay implements Runnable {
+  private final class Relay implements Runnable {
     private static final int MAX_TASKS = 256;
 
     private final Executor tasks;
@@ -176,7 +171,7 @@ final class LossSignal {
 
     private void complete(int from, int until) {
       for (int i = from; i < until; i++) {
-        COMPLETE.accept(open.get(i));
+        complete.accept(open.get(i));
       }
       boolean isLast;
       synchronized (this) {

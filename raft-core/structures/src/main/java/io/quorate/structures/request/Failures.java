@@ -94,7 +94,8 @@ public final class Failures {
 
   /**
    * Returns a task that sends a request and reports its end, even if the request throws or the heap
-   * is full. The report is repeated while it lacks memory.
+   * is full. The report is repeated while it lacks memory. A stage that the request adds to its
+   * future needs memory to pass a failure on, and may lose it.
    */
   public static <T> Runnable prepare(
       Supplier<? extends CompletableFuture<? extends T>> request,

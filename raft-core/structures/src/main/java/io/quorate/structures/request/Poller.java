@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.structures.request;
 
+import io.quorate.concurrent.MemoryRetry;
 import io.quorate.structures.state.Question;
 import io.quorate.structures.state.Result;
 import java.time.Duration;
@@ -45,7 +46,7 @@ public final class Poller {
         poll.change.complete(answer);
       } else if (Failures.isTransient(failure)) {
         // A remote client reports a server without room as unavailable.
-        scheduler.schedule(() -> reads.submit(() -> read(poll)), PAUSE_NANOS);
+        scheduler.schedule(MemoryRetry.runnable(() -> reads.submit(() -> read(poll))), PAUSE_NANOS);
       } else {
         poll.change.completeExceptionally(failure);
       }

@@ -16,7 +16,10 @@ public interface Ticker {
   /** Runs a task that never blocks after a delay, unless the timer is closed by then. */
   void schedule(Runnable task, long delayNanos);
 
-  /** Returns an action that gives a task to the timer at once, and waits for memory if it must. */
+  /**
+   * Returns an action that gives a task to the timer at once, and waits for memory if it must. Its
+   * caller must hold no monitor.
+   */
   default Runnable trigger(Runnable task) {
     return MemoryRetry.runnable(() -> schedule(task, 0));
   }
