@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.structures.lease;
 
+import io.quorate.concurrent.MemoryRetry;
 import io.quorate.spi.RequestFuture;
-import io.quorate.structures.request.Failures;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -11,6 +11,7 @@ import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class LossSignal {
   private static final int KEPT = 64;
+
+  // Nobody else would tell the holder.
+  private final Supplier<List<LossFuture>> take = MemoryRetry.supplier(this::takeAll);
+  private final Consumer<LossFuture> complete =
+      MemoryRetry.consumer(future -> future.complete(null));
 
   private final List<LossFuture> futures = new ArrayList<>();
 
@@ -80,23 +86,14 @@ final class LossSignal {
    * block, so the futures without any go ahead.
    */
   void fire() {
-    List<LossFuture> open = null;
-    while (true) {
-      try {
-        open = open == null ? takeAll() : open;
-        for (LossFuture future : open) {
-          if (!future.hasStage) {
-            future.complete(null);
-          }
-        }
-        for (LossFuture future : open) {
-          future.complete(null);
-        }
-        return;
-      } catch (OutOfMemoryError e) {
-        RequestFuture.awaitMemory(); // Nobody else would tell the holder.
+    List<LossFuture> open = take.get();
+    // An iterator would need memory.
+    for (int i = 0; i < open.size(); i++) {
+      if (!open.get(i).hasStage) {
+        complete.accept(open.get(i));
       }
     }
+    open.forEach(complete);
   }
 
   /**
@@ -106,9 +103,8 @@ final class LossSignal {
   CompletableFuture<Void> fireSeparately(Executor tasks, Runnable afterwards) {
     CompletableFuture<Void> told = new CompletableFuture<>();
     CompletableFuture<Void> done = told.thenRun(afterwards);
-    Supplier<List<LossFuture>> take = this::takeAll;
     Relay relay = new Relay(tasks, told);
-    tasks.execute(() -> relay.begin(Failures.despiteFullHeap(take)));
+    tasks.execute(() -> relay.begin(take.get()));
     return done;
   }
 
@@ -116,7 +112,7 @@ final class LossSignal {
    * Each task starts the next before it runs any stage, so only stages that block need many
    * threads.
    */
-  private static final class Relay implements Runnable {
+  private final class Relay implements Runnable {
     private static final int MAX_TASKS = 256;
 
     private final Executor tasks;
@@ -174,14 +170,8 @@ final class LossSignal {
     }
 
     private void complete(int from, int until) {
-      int i = from;
-      while (i < until) {
-        try {
-          open.get(i).complete(null);
-          i++;
-        } catch (OutOfMemoryError e) {
-          RequestFuture.awaitMemory();
-        }
+      for (int i = from; i < until; i++) {
+        complete.accept(open.get(i));
       }
       boolean isLast;
       synchronized (this) {

@@ -1,10 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.structures.request;
 
-import io.quorate.spi.RequestFuture;
+import io.quorate.concurrent.MemoryRetry;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** A monotonic clock with a timer, which tests replace by virtual time. */
 public interface Ticker {
+  /** The delay that ends the turns of {@link #repeat}. */
+  long STOP = Long.MIN_VALUE;
+
   /** Returns the time of the clock. */
   long nanos();
 
@@ -12,17 +17,34 @@ public interface Ticker {
   void schedule(Runnable task, long delayNanos);
 
   /**
-   * Repeats the step that plans a timer's next turn until the heap has room for it. The caller must
-   * hold no monitor, and must have created the step earlier, because that needs memory too.
+   * Returns an action that gives a task to the timer at once, and waits for memory if it must. Its
+   * caller must hold no monitor.
    */
-  static void planSurely(Runnable step) {
-    while (true) {
-      try {
-        step.run();
-        return;
-      } catch (OutOfMemoryError e) {
-        RequestFuture.awaitMemory();
+  default Runnable trigger(Runnable task) {
+    return MemoryRetry.runnable(() -> schedule(task, 0));
+  }
+
+  /**
+   * Runs a task until the next delay is {@link #STOP}. Each turn first plans the next one, so
+   * neither a failure of the task nor a full heap ends the turns.
+   */
+  default void repeat(Runnable task, long firstDelayNanos, LongSupplier nextDelayNanos) {
+    class Turn implements Runnable {
+      final Supplier<Boolean> planNext = MemoryRetry.supplier(() -> {
+        long delay = nextDelayNanos.getAsLong();
+        if (delay != STOP) {
+          schedule(this, delay);
+        }
+        return delay != STOP;
+      });
+
+      @Override
+      public void run() {
+        if (planNext.get()) {
+          task.run();
+        }
       }
     }
+    schedule(new Turn(), firstDelayNanos);
   }
 }
