@@ -11,6 +11,9 @@ import io.quorate.structures.state.Command;
 import io.quorate.structures.state.LockName;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
 /** No wall clock ends or prolongs a lease of version 2. In virtual time. */
@@ -50,6 +53,30 @@ class LeaseExpiryTest {
     process.advance(LEASE.dividedBy(2));
     process.isLeader = true;
     requireFreeAfter(LEASE.dividedBy(2));
+  }
+
+  @Test
+  void aRenewalAtTheStartOfARoundCausesNoSecondRequestInFlight() {
+    LeaseExpirer expirer = new LeaseExpirer(process);
+    CompletableFuture<Boolean> first = new CompletableFuture<>();
+    AtomicInteger proposals = new AtomicInteger();
+    BooleanSupplier renewAndLead = () -> {
+      if (proposals.get() == 0) {
+        expirer.onRenewed(new ClaimId(1, 2), 2, 1);
+      }
+      return true;
+    };
+    expirer.start(new LeaseExpirer.Server(
+        command -> proposals.incrementAndGet() == 1 ? first : new CompletableFuture<>(),
+        renewAndLead));
+    expirer.onRenewed(DEAD, 1, 1);
+    process.advance(LEASE);
+    assertThat(proposals).hasValue(1);
+
+    expirer.onEnded(DEAD);
+    first.complete(true);
+    process.advance(MOMENT);
+    assertThat(proposals).as("the other lease ends too").hasValue(2);
   }
 
   @Test

@@ -177,6 +177,9 @@ public final class LeaseExpirer implements LeaseObserver {
         return;
       }
       wakeAt = NEVER;
+      if (isProposing) {
+        return; // The end of that round plans the next one.
+      }
     }
     round.run();
   }
