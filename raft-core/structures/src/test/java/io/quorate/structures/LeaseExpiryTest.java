@@ -9,7 +9,9 @@ import io.quorate.structures.lease.LeaseExpirer;
 import io.quorate.structures.state.ClaimId;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.LockName;
+import io.quorate.text.SafeLogger;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -77,6 +79,25 @@ class LeaseExpiryTest {
     first.complete(true);
     process.advance(MOMENT);
     assertThat(proposals).as("the other lease ends too").hasValue(2);
+  }
+
+  @Test
+  void aRoundThatThrowsIsLoggedAndRepeated() {
+    LeaseExpirer expirer = new LeaseExpirer(process);
+    AtomicInteger proposals = new AtomicInteger();
+    expirer.start(new LeaseExpirer.Server(
+        command -> {
+          if (proposals.incrementAndGet() == 1) {
+            throw new IllegalStateException("broken");
+          }
+          return new CompletableFuture<>();
+        },
+        () -> true));
+    expirer.onRenewed(DEAD, 1, 1);
+    List<String> lines = new ArrayList<>();
+    SafeLogger.redirect(lines::add, () -> process.advance(LEASE));
+    assertThat(lines).singleElement().asString().contains("ERROR", "broken");
+    assertThat(proposals).hasValue(2);
   }
 
   @Test

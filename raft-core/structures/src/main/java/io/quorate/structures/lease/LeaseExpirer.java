@@ -13,6 +13,7 @@ import io.quorate.structures.state.Bounds;
 import io.quorate.structures.state.ClaimId;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.LeaseObserver;
+import io.quorate.text.SafeLogger;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -38,6 +39,7 @@ public final class LeaseExpirer implements LeaseObserver {
   /** Time after which the rest of a lease is written to the log, for servers that restart. */
   static final long REPORT_NANOS = MINUTES.toNanos(1);
 
+  private static final SafeLogger LOG = SafeLogger.queued(LeaseExpirer.class);
   private static final long RETRY_NANOS = MILLISECONDS.toNanos(50);
   private static final long NEVER = Long.MAX_VALUE;
   private static final Object NOTHING_DUE = new Object();
@@ -185,10 +187,15 @@ public final class LeaseExpirer implements LeaseObserver {
   }
 
   private CompletableFuture<?> proposeDue(Server running) {
-    List<Command.Expiry> due = findDue(running.isLeader.getAsBoolean());
-    return due.isEmpty()
-        ? CompletableFuture.completedFuture(NOTHING_DUE)
-        : running.proposer.apply(new Command.Expire(due));
+    try {
+      List<Command.Expiry> due = findDue(running.isLeader.getAsBoolean());
+      return due.isEmpty()
+          ? CompletableFuture.completedFuture(NOTHING_DUE)
+          : running.proposer.apply(new Command.Expire(due));
+    } catch (RuntimeException e) {
+      LOG.error("The expiry of leases has failed", e);
+      throw e;
+    }
   }
 
   private synchronized List<Command.Expiry> findDue(boolean isLeader) {
