@@ -58,14 +58,14 @@ public final class Poller {
     if (poll.change.isDone()) {
       return poll.change;
     }
-    return Failures.attempt(() -> group.read(poll.watch.question()))
-        .whenComplete((now, failure) -> {
-          if (failure == null) {
-            poll.change.complete(
-                Optional.of(now).filter(any -> now.number() != poll.watch.known()));
-          } else {
-            poll.change.completeExceptionally(failure);
-          }
-        });
+    CompletableFuture<Result> read = Failures.attempt(() -> group.read(poll.watch.question()));
+    CompletableFuture<?> unused = read.whenComplete((now, failure) -> {
+      if (failure == null) {
+        poll.change.complete(Optional.of(now).filter(any -> now.number() != poll.watch.known()));
+      } else {
+        poll.change.completeExceptionally(failure);
+      }
+    });
+    return read;
   }
 }
