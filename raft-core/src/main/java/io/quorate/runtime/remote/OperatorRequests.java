@@ -9,7 +9,6 @@ import static io.quorate.runtime.remote.Responses.useAnotherServer;
 import io.quorate.FailureReason;
 import io.quorate.RaftNode;
 import io.quorate.ReadConsistency;
-import io.quorate.client.BackupServerField;
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientRequest.Administer;
 import io.quorate.client.ClientRequest.BeginBackup;
@@ -24,9 +23,8 @@ import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.ForcedConfigurationCandidate;
 import io.quorate.client.HeldLock;
 import io.quorate.client.LockDirectory;
-import io.quorate.client.SkipChecksField;
+import io.quorate.client.RequestFlag;
 import io.quorate.client.StatusFormat;
-import io.quorate.client.UnconfirmedBackupField;
 import io.quorate.message.AdminRequest.ChangeMembers;
 import io.quorate.message.AdminRequest.Operation;
 import io.quorate.message.AdminRequest.TransferLeadership;
@@ -107,12 +105,12 @@ record OperatorRequests(ServedNode<?, ?> served) {
           .thenApply(
               last -> new ClientResponse(Outcome.DONE, last.index(), last.term(), Bytes.EMPTY));
     } else if (action instanceof BeginBackup) {
-      ReadConsistency consistency = UnconfirmedBackupField.isAskedBy(request)
+      ReadConsistency consistency = RequestFlag.UNCONFIRMED_BACKUP.isAskedBy(request)
           ? ReadConsistency.LOCAL
           : ReadConsistency.LINEARIZABLE;
       return served
           .backups()
-          .begin(BackupServerField.isAskedBy(request), consistency)
+          .begin(RequestFlag.NAMED_BACKUP_SERVER.isAskedBy(request), consistency)
           .thenApply(backup -> answer(backup.toBytes()));
     } else if (action instanceof ReadBackup read) {
       return served.backups().source().read(read).thenApply(Responses::answer);
@@ -136,7 +134,7 @@ record OperatorRequests(ServedNode<?, ?> served) {
     RaftNode<?, ?> node = served.api();
     if (operation instanceof ChangeMembers change) {
       UnaryOperator<MembershipChange> description = nothing -> change.change();
-      return (SkipChecksField.isAskedBy(asked)
+      return (RequestFlag.SKIP_CHECKS.isAskedBy(asked)
               ? node.changeUnchecked(description)
               : node.change(description))
           .thenApply(now -> answer(StatusFormat.forClients(now)));

@@ -3,7 +3,6 @@ package io.quorate.runtime.feature;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.client.BackupServerField;
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.FormerMembership;
@@ -11,8 +10,7 @@ import io.quorate.client.GroupIdentity;
 import io.quorate.client.IdempotencyKeyField;
 import io.quorate.client.IdentityFields;
 import io.quorate.client.RelayedStatus;
-import io.quorate.client.SkipChecksField;
-import io.quorate.client.UnconfirmedBackupField;
+import io.quorate.client.RequestFlag;
 import io.quorate.client.WatchTimeoutField;
 import io.quorate.core.api.WireSentinels;
 import io.quorate.fixtures.Frozen;
@@ -127,9 +125,9 @@ class ExtensionPromiseTest {
 
   private void noteFields() {
     Map.of(
-            "unchecked change", SkipChecksField.FIELDS,
-            "named backup", BackupServerField.FIELDS,
-            "local backup", UnconfirmedBackupField.addTo(Fields.NONE),
+            "unchecked change", RequestFlag.SKIP_CHECKS.addTo(Fields.NONE),
+            "named backup", RequestFlag.NAMED_BACKUP_SERVER.addTo(Fields.NONE),
+            "local backup", RequestFlag.UNCONFIRMED_BACKUP.addTo(Fields.NONE),
             "keyed proposal", IdempotencyKeyField.FIELDS,
             "watch time", WatchTimeoutField.fields(1_500))
         .forEach((name, fields) -> {

@@ -26,7 +26,7 @@ import io.quorate.client.ClientRequest.SpreadLeaders;
 import io.quorate.client.ClientRequest.TakeSnapshot;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.GroupIdentity;
-import io.quorate.client.SkipChecksField;
+import io.quorate.client.RequestFlag;
 import io.quorate.client.UrgentCommands;
 import io.quorate.message.AdminRequest.ChangeMembers;
 import io.quorate.message.AdminRequest.TransferLeadership;
@@ -334,7 +334,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
    */
   public CompletableFuture<ClusterConfiguration> changeUnchecked(
       UnaryOperator<MembershipChange> description) {
-    return change(description, SkipChecksField.FIELDS);
+    return change(description, RequestFlag.SKIP_CHECKS.addTo(Fields.NONE));
   }
 
   private CompletableFuture<ClusterConfiguration> change(

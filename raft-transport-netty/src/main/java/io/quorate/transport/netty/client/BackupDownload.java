@@ -10,11 +10,10 @@ import io.quorate.SnapshotFailedException;
 import io.quorate.UnavailableException;
 import io.quorate.backup.Backup;
 import io.quorate.backup.BackupWriter;
-import io.quorate.client.BackupServerField;
 import io.quorate.client.ClientRequest.BeginBackup;
 import io.quorate.client.ClientRequest.ReadBackup;
 import io.quorate.client.ClientResponse;
-import io.quorate.client.UnconfirmedBackupField;
+import io.quorate.client.RequestFlag;
 import io.quorate.concurrent.Waits;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
@@ -130,7 +129,7 @@ public final class BackupDownload {
     used.clear();
     Source source = given == null
         ? beginAtFirst(candidates(), Fields.NONE)
-        : beginAtFirst(List.of(given), BackupServerField.FIELDS);
+        : beginAtFirst(List.of(given), RequestFlag.NAMED_BACKUP_SERVER.addTo(Fields.NONE));
     while (true) {
       Source present = source;
       try {
@@ -215,7 +214,8 @@ public final class BackupDownload {
         continue;
       }
       try {
-        Backup backup = begin(server, isLocal ? UnconfirmedBackupField.addTo(fields) : fields);
+        Backup backup =
+            begin(server, isLocal ? RequestFlag.UNCONFIRMED_BACKUP.addTo(fields) : fields);
         used.add(server);
         return new Source(server, backup);
       } catch (RaftException e) {

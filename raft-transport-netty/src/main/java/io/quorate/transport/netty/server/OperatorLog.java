@@ -14,7 +14,7 @@ import io.quorate.client.ClientRequest.SpreadLeaders;
 import io.quorate.client.ClientRequest.TakeSnapshot;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
-import io.quorate.client.SkipChecksField;
+import io.quorate.client.RequestFlag;
 import io.quorate.message.AdminRequest.ChangeMembers;
 import io.quorate.message.AdminRequest.TransferLeadership;
 import io.quorate.model.Bytes;
@@ -142,7 +142,7 @@ final class OperatorLog {
     if (action instanceof Administer administer) {
       if (administer.operation() instanceof ChangeMembers change) {
         return "change the members (" + Printable.of(change.change().toString()) + ")"
-            + (SkipChecksField.isAskedBy(request) ? " unchecked" : "");
+            + (RequestFlag.SKIP_CHECKS.isAskedBy(request) ? " unchecked" : "");
       } else if (administer.operation() instanceof TransferLeadership transfer) {
         return "transfer the leadership"
             + (transfer.target() == null ? "" : " to " + transfer.target());
