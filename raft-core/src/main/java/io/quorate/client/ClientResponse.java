@@ -77,6 +77,11 @@ public record ClientResponse(Outcome outcome, long index, long term, Bytes conte
     return new ClientResponse(outcome, 0, 0, Bytes.utf8(why));
   }
 
+  /** Returns this answer with a further field. */
+  ClientResponse withField(int number, Bytes value) {
+    return new ClientResponse(outcome, index, term, content, fields.with(number, value));
+  }
+
   /** Returns the response as bytes. */
   public Bytes toBytes() {
     return toBytes(fields);

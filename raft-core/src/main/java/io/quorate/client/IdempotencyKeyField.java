@@ -25,12 +25,7 @@ public final class IdempotencyKeyField {
 
   /** Returns this answer with the news that the keys are on. */
   public static ClientResponse withKeysOn(ClientResponse response) {
-    return new ClientResponse(
-        response.outcome(),
-        response.index(),
-        response.term(),
-        response.content(),
-        response.fields().with(KEYS_ON, Bytes.EMPTY));
+    return response.withField(KEYS_ON, Bytes.EMPTY);
   }
 
   static boolean areKeysOn(ClientResponse response) {

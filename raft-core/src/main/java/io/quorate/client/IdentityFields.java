@@ -111,7 +111,7 @@ public final class IdentityFields {
 
   /** Returns the response with the identity of its server. */
   public static ClientResponse naming(GroupIdentity own, ClientResponse response) {
-    return with(response, IDENTITY, own.bytes());
+    return response.withField(IDENTITY, own.bytes());
   }
 
   /**
@@ -132,7 +132,7 @@ public final class IdentityFields {
 
   /** Returns the refusal of a server that has had the expected identity. */
   public static ClientResponse stating(FormerMembership former, ClientResponse refusal) {
-    return with(refusal, FORMER, former.toBytes());
+    return refusal.withField(FORMER, former.toBytes());
   }
 
   /**
@@ -147,7 +147,7 @@ public final class IdentityFields {
 
   /** Returns the refusal of a server that does not run the group. */
   public static ClientResponse withoutGroup(NodeId self, ClientResponse refusal) {
-    return with(refusal, WITHOUT_GROUP, new WireWriter().putNode(self).toBytes());
+    return refusal.withField(WITHOUT_GROUP, new WireWriter().putNode(self).toBytes());
   }
 
   /**
@@ -165,7 +165,7 @@ public final class IdentityFields {
       Map<GroupId, GroupIdentity> identities, ClientResponse page) {
     WireWriter out = new WireWriter();
     identities.forEach((group, identity) -> out.putLong(group.value()).putSized(identity.bytes()));
-    return with(page, LISTED, out.toBytes());
+    return page.withField(LISTED, out.toBytes());
   }
 
   /**
@@ -181,14 +181,5 @@ public final class IdentityFields {
       identities.put(new GroupId(in.getLong()), new GroupIdentity(in.getSized()));
     }
     return identities;
-  }
-
-  private static ClientResponse with(ClientResponse response, int number, Bytes value) {
-    return new ClientResponse(
-        response.outcome(),
-        response.index(),
-        response.term(),
-        response.content(),
-        response.fields().with(number, value));
   }
 }

@@ -47,12 +47,7 @@ public record PendingChange(String description, long term, long lastIndex, List<
               .putLong(joiner.receivedBytes)
               .putLong(joiner.snapshotBytes));
     });
-    return new ClientResponse(
-        page.outcome(),
-        page.index(),
-        page.term(),
-        page.content(),
-        page.fields().with(FIELD, out.toBytes()));
+    return page.withField(FIELD, out.toBytes());
   }
 
   /**
