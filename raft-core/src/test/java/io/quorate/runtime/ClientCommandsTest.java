@@ -26,7 +26,6 @@ import io.quorate.spi.ClientRole;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -39,8 +38,7 @@ class ClientCommandsTest {
           new StartMode.Bootstrap(ClusterConfiguration.ofVoters(List.of(A, B, C))),
           new SlowChecks())
       .leading();
-  private final ClientRequestRouter router =
-      new ClientRequestRouter(A, leader.workers, () -> false, Set::of);
+  private final ClientRequestRouter router = leader.newRouter();
   private final long firstIndex = leader.node.status().lastIndex();
   private final List<Outcome> outcomes = new ArrayList<>();
 

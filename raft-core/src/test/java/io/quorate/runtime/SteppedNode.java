@@ -35,7 +35,9 @@ import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.metrics.CommandMeter;
 import io.quorate.runtime.proposal.CommandAccount;
+import io.quorate.runtime.remote.ClientRequestRouter;
 import io.quorate.runtime.remote.ServedNode;
+import io.quorate.runtime.remote.StatusRelay;
 import io.quorate.runtime.start.NodeSettings;
 import io.quorate.runtime.start.StartMode;
 import io.quorate.runtime.storage.ServerResources;
@@ -46,6 +48,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -319,5 +322,11 @@ public final class SteppedNode {
   /** Returns the node as remote clients use it. */
   public ServedNode<String, String> served() {
     return ((RaftNodeImpl<String, String>) node).served();
+  }
+
+  /** Returns a router of server A that knows no groups yet, and asks no other server. */
+  public ClientRequestRouter newRouter() {
+    StatusRelay relay = new StatusRelay(A, workers, any -> {}, any -> false);
+    return new ClientRequestRouter(A, workers, relay, any -> false, Set::of);
   }
 }

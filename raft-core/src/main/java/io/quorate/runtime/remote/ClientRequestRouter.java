@@ -24,7 +24,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -63,17 +62,6 @@ public final class ClientRequestRouter {
   private boolean isStartPlanned;
 
   private volatile boolean isAdministrationOpen;
-
-  /** Creates an object that knows no groups yet, and fetches the status of no other server. */
-  public ClientRequestRouter(
-      NodeId self, Workers workers, BooleanSupplier spreadLeaders, Supplier<Set<GroupId>> logs) {
-    this(
-        self,
-        workers,
-        new StatusRelay(self, workers, any -> {}, any -> false),
-        any -> spreadLeaders.getAsBoolean(),
-        logs);
-  }
 
   /**
    * Creates an object that knows no groups yet.

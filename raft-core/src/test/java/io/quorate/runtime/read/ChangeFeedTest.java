@@ -37,7 +37,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -112,8 +111,7 @@ class ChangeFeedTest {
     node.workers.runAll();
     assertThat(first.result().entries()).hasSize(1).isSameAs(second.result().entries());
 
-    ClientRequestRouter clients =
-        new ClientRequestRouter(SteppedNode.A, node.workers, () -> false, Set::of);
+    ClientRequestRouter clients = node.newRouter();
     clients.serve(new ServedNode<>(
         served.api(),
         served.core(),

@@ -209,8 +209,7 @@ class WatchKeysTest {
       return Optional.of(word).filter(any -> words.present.contains(word.toUtf8()));
     };
     ServedNode<String, String> own = node.served();
-    ClientRequestRouter router =
-        new ClientRequestRouter(SteppedNode.A, node.workers, () -> false, Set::of);
+    ClientRequestRouter router = node.newRouter();
     router.serve(new ServedNode<>(
         own.api(),
         own.core(),

@@ -33,7 +33,8 @@ class GapsTest {
         new TreeMap<>(),
         new TreeSet<>(),
         unanswered,
-        List.of(unidentified));
+        List.of(unidentified),
+        new TreeMap<>());
   }
 
   private void assertFailsEveryCommand(Overview overview, NodeId old, String beginning) {

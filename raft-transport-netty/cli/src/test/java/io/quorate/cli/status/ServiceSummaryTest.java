@@ -109,7 +109,8 @@ class ServiceSummaryTest {
             new TreeMap<>(),
             new TreeSet<>(),
             List.of(),
-            List.of()),
+            List.of(),
+            new TreeMap<>()),
         now,
         now);
     return history.verdict(null).sentence("x", 0);

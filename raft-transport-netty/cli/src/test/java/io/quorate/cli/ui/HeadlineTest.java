@@ -278,7 +278,8 @@ class HeadlineTest {
         new TreeMap<>(),
         new TreeSet<>(),
         List.of(),
-        List.of());
+        List.of(),
+        new TreeMap<>());
   }
 
   private static ClusterSample moment(long time, GroupView group) {

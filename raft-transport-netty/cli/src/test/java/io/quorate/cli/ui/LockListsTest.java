@@ -68,7 +68,8 @@ class LockListsTest {
         new TreeMap<>(),
         new TreeSet<>(),
         List.of(),
-        List.of());
+        List.of(),
+        new TreeMap<>());
     return Json.of(lists.of(overview, List.of(), null));
   }
 

@@ -93,10 +93,6 @@ public final class ClientLink {
   private long statusAskedAt = answeredAt;
   private long bytesAtStatus;
 
-  public ClientLink(NodeAddress address, String clusterId, Dialer dialer) {
-    this(address, clusterId, dialer, false);
-  }
-
   /** Creates a link. That of an operator gives up a server that hangs up on each handshake. */
   public ClientLink(NodeAddress address, String clusterId, Dialer dialer, boolean isOperator) {
     this.isOperator = isOperator;

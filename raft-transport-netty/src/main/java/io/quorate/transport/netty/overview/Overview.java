@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -39,18 +38,6 @@ public record Overview(
     List<Unanswered> unanswered,
     List<NodeAddress> unidentified,
     SortedMap<GroupId, PendingChange> changes) {
-
-  /** Creates an overview without pending changes. */
-  public Overview(
-      SortedMap<GroupId, List<ServerReport>> groups,
-      SortedMap<NodeId, NodeAddress> addresses,
-      SortedMap<NodeId, String> silent,
-      SortedMap<GroupId, NodeId> stored,
-      SortedSet<NodeId> older,
-      List<Unanswered> unanswered,
-      List<NodeAddress> unidentified) {
-    this(groups, addresses, silent, stored, older, unanswered, unidentified, new TreeMap<>());
-  }
 
   /**
    * A given address without an answer.

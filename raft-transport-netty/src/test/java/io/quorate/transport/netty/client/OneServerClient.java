@@ -28,7 +28,7 @@ public final class OneServerClient implements AutoCloseable {
       TlsLayer tls = TlsLayer.of(settings.tls(), null, tlsThreads);
       Dialer dialer =
           new Dialer(network, network.bootstrap(settings), settings, Runnable::run, tls);
-      link = new ClientLink(server, settings.clusterId(), dialer);
+      link = new ClientLink(server, settings.clusterId(), dialer, /* isOperator= */ false);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
