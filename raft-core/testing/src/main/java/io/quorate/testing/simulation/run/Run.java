@@ -22,20 +22,13 @@ public record Run(
     Database database,
     RunningServices services) {
   /** Creates a run for its first group. */
-  public Run(
-      GroupId group,
-      Settings settings,
-      VirtualTime time,
-      Oracle oracle,
-      FirstViolation violations,
-      Tally tally,
-      Trace trace) {
+  public Run(Settings settings, VirtualTime time, Tally tally, Trace trace) {
     this(
-        group,
+        GroupId.FIRST,
         settings,
         time,
-        oracle,
-        violations,
+        new Oracle(settings),
+        new FirstViolation(),
         tally,
         trace,
         new StaleLeaderDelays(time),

@@ -17,9 +17,7 @@ import io.quorate.testing.simulation.client.Clients;
 import io.quorate.testing.simulation.disk.SimulatedDisk;
 import io.quorate.testing.simulation.machine.StateDirectories;
 import io.quorate.testing.simulation.network.SimulatedNetwork;
-import io.quorate.testing.simulation.oracle.FirstViolation;
 import io.quorate.testing.simulation.oracle.ObservedServer;
-import io.quorate.testing.simulation.oracle.Oracle;
 import io.quorate.testing.simulation.plan.Action;
 import io.quorate.testing.simulation.plan.ActionText;
 import io.quorate.testing.simulation.plan.Plan;
@@ -70,8 +68,7 @@ public final class World<C, R, S extends StateMachine<C, R>> {
     time = new VirtualTime();
     directories =
         workload instanceof DurableWorkload ? new StateDirectories(settings.seed()) : null;
-    run = new Run(
-        GroupId.FIRST, settings, time, new Oracle(settings), new FirstViolation(), tally, trace);
+    run = new Run(settings, time, tally, trace);
     waitingEvents = new WaitingEvents(this::performAtMoment);
     Map<NodeId, Server<C, R, S>> all = new TreeMap<>();
     groups = new ArrayList<>();
