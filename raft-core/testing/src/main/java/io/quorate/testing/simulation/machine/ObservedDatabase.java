@@ -17,10 +17,10 @@ import io.quorate.testing.invariant.Property;
 import io.quorate.testing.simulation.run.Run;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -268,18 +268,11 @@ public sealed class ObservedDatabase<C, R, S extends StateMachine<C, R>>
 
   private Capture counted(Capture resource, Capture writer) {
     openCaptures++;
-    return new Capture() {
-      @Override
-      public void writeTo(OutputStream out) throws IOException {
-        writer.writeTo(out);
-      }
-
-      @Override
-      public void close() throws IOException {
-        require(--openCaptures >= 0, "had a capture closed twice");
-        resource.close();
-      }
+    Closeable counting = () -> {
+      require(--openCaptures >= 0, "had a capture closed twice");
+      resource.close();
     };
+    return ObservedMachine.closing(counting, writer);
   }
 
   /** Takes over the position in the snapshot, as a copy of a database does. */

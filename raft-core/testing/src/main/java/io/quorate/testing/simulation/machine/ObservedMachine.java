@@ -17,6 +17,7 @@ import io.quorate.testing.simulation.plan.Action;
 import io.quorate.testing.simulation.run.Database;
 import io.quorate.testing.simulation.run.HookTally;
 import io.quorate.testing.simulation.run.Run;
+import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -318,14 +319,14 @@ public sealed class ObservedMachine<C, R, S extends StateMachine<C, R>>
       return null;
     }
     Capture facts = facts();
-    return closing(state, out -> {
+    return closing(state::close, out -> {
       facts.writeTo(out);
       state.writeTo(out);
     });
   }
 
-  /** Returns a capture that writes like the second one, and closes the first one. */
-  static Capture closing(Capture resource, Capture writer) {
+  /** Returns a capture that writes like another one, and closes a resource. */
+  static Capture closing(Closeable resource, Capture writer) {
     return new Capture() {
       @Override
       public void writeTo(OutputStream out) throws IOException {
