@@ -14,9 +14,19 @@ import java.util.TreeMap;
  * The bytes of a {@link ClusterConfiguration}: a format number, the number of the cluster, the
  * version of the commands, the four lists of servers, the flag {@code autoLeave}, and the details
  * about the members.
+ *
+ * <p>Format 2, which preview 1 stored, is only read. It has no cluster number, no version of the
+ * commands and no attributes.
+ *
+ * <pre>
+ *   format (1)  voters  outgoing voters  learners  next learners  autoLeave (1)  list of details
+ *   detail: id  address  disk id (8)  priority (4)
+ *   list: number of elements (2)  elements          id, address: size (1)  bytes
+ * </pre>
  */
 final class ConfigurationFormat {
   private static final byte FORMAT = 4;
+  private static final byte OLD_FORMAT = 2;
 
   private ConfigurationFormat() {}
 
@@ -101,20 +111,19 @@ final class ConfigurationFormat {
     ByteBuffer buffer = bytes.asByteBuffer();
     try {
       byte format = buffer.get();
-      if (format == OldConfigurationFormat.FORMAT) {
-        return OldConfigurationFormat.read(buffer);
-      }
-      if (format != FORMAT) {
+      boolean isOld = format == OLD_FORMAT;
+      if (format != FORMAT && !isOld) {
         throw UnknownFormatException.of("the configuration", Byte.toUnsignedInt(format), FORMAT);
       }
-      ClusterNumber cluster = new ClusterNumber(buffer.getLong(), buffer.getLong());
-      int version = buffer.getInt();
+      ClusterNumber cluster =
+          isOld ? ClusterNumber.UNKNOWN : new ClusterNumber(buffer.getLong(), buffer.getLong());
+      int version = isOld ? 1 : buffer.getInt();
       List<NodeId> voters = readNodes(buffer);
       List<NodeId> outgoing = readNodes(buffer);
       List<NodeId> learners = readNodes(buffer);
       List<NodeId> nextLearners = readNodes(buffer);
       boolean autoLeave = buffer.get() != 0;
-      NavigableMap<NodeId, Member> details = readDetails(buffer);
+      NavigableMap<NodeId, Member> details = isOld ? readOldDetails(buffer) : readDetails(buffer);
       if (buffer.hasRemaining()) {
         throw new IllegalArgumentException(
             "a configuration with " + buffer.remaining() + " bytes after its end");
@@ -149,6 +158,16 @@ final class ConfigurationFormat {
         attributes.put(readShort(buffer), readShort(buffer));
       }
       details.put(node, new Member(address, diskId, priority, attributes, version));
+    }
+    return details;
+  }
+
+  private static NavigableMap<NodeId, Member> readOldDetails(ByteBuffer buffer) {
+    NavigableMap<NodeId, Member> details = new TreeMap<>();
+    for (int left = readCount(buffer); left > 0; left--) {
+      NodeId node = readNode(buffer);
+      String address = new String(readString(buffer), StandardCharsets.UTF_8);
+      details.put(node, new Member(address, buffer.getLong(), buffer.getInt()));
     }
     return details;
   }
