@@ -69,7 +69,8 @@ class ClientLinkTest {
         network.bootstrap(settings).option(ChannelOption.ALLOCATOR, new SmallMemory());
     Dialer dialer = new Dialer(network, bootstrap, settings, Runnable::run, TlsLayer.NONE);
     try (ServerSocket server = RawEnd.listen()) {
-      ClientLink link = new ClientLink(RawEnd.addressOf(server), "cluster", dialer, /* isOperator= */ false);
+      ClientLink link =
+          new ClientLink(RawEnd.addressOf(server), "cluster", dialer, /* isOperator= */ false);
       FutureRequest large = request(2 * MIB);
       FutureRequest small = request(1);
       network.loop().execute(() -> {

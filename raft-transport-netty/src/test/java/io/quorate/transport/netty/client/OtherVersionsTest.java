@@ -206,7 +206,8 @@ class OtherVersionsTest {
     NetworkSettings settings = Patient.settings(CLUSTER);
     Dialer dialer =
         new Dialer(network, network.bootstrap(settings), settings, Runnable::run, TlsLayer.NONE);
-    ClientLink link = new ClientLink(RawEnd.addressOf(server), CLUSTER, dialer, /* isOperator= */ false);
+    ClientLink link =
+        new ClientLink(RawEnd.addressOf(server), CLUSTER, dialer, /* isOperator= */ false);
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
     List<FutureRequest> requests = Stream.of(fields)
         .map(each -> new FutureRequest(request(each).content(), each, deadline))

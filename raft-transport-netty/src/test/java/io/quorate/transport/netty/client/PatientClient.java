@@ -43,7 +43,8 @@ final class PatientClient implements AutoCloseable {
     IdentityGuard guard = new IdentityGuard(addresses, GroupId.FIRST, timer, dnsCache.toNanos());
     Dialer dialer =
         new Dialer(network, network.bootstrap(settings), settings, Runnable::run, TlsLayer.NONE);
-    servers = new ClientServers(addresses, address -> new ClientLink(address, "cluster", dialer, /* isOperator= */ false));
+    servers = new ClientServers(
+        addresses, address -> new ClientLink(address, "cluster", dialer, /* isOperator= */ false));
     sender = new RequestSender(network.loop(), GroupId.FIRST, servers, guard, TIMEOUT);
     dispatcher = new CallDispatcher(sender, timer, true, null);
   }
