@@ -205,10 +205,7 @@ class DeadSegmentsTest {
   @DisplayName("a full log deletes an outgrown rescue file, once a segment has space without it")
   void stateGrows() throws IOException {
     CheckedLog log = new CheckedLog(1);
-    grow(log);
-    log.setStateBytes(SMALL, SEGMENT / 16);
-    fillDisk(log, SEGMENT);
-    log.setStateBytes(SMALL, SEGMENT / 2);
+    outgrowRescueFile(log);
     long before = spareBytes(log);
     log.reclaim();
     assertThat(spareBytes(log)).isEqualTo(before);
@@ -218,6 +215,36 @@ class DeadSegmentsTest {
 
     assertThat(spareBytes(log)).isLessThan(before - SEGMENT / 8);
     log.recover();
+  }
+
+  private static void outgrowRescueFile(CheckedLog log) throws IOException {
+    grow(log);
+    log.setStateBytes(SMALL, SEGMENT / 16);
+    fillDisk(log, SEGMENT);
+    log.setStateBytes(SMALL, SEGMENT / 2);
+  }
+
+  @Test
+  @DisplayName("the power may fail at each step during and after the deletion of that file")
+  void powerFailsInDeletion() throws IOException {
+    CheckedLog.crashEverywhere(
+        log -> {
+          outgrowRescueFile(log);
+          log.disk.limitTotalBytes(log.disk.usedBytes() + SEGMENT * 3 / 2);
+        },
+        log -> {
+          long before = spareBytes(log);
+          log.reclaim();
+          assertThat(spareBytes(log)).isLessThan(before - SEGMENT / 8);
+          log.compact(LARGE, 5);
+          log.reclaim();
+        },
+        log -> {
+          log.remove(LARGE);
+          log.reclaim();
+          assertThat(log.hasFirstSegment()).isFalse();
+          assertThat(log.storage().hasRoom()).isTrue();
+        });
   }
 
   @Test
