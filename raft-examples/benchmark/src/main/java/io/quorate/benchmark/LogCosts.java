@@ -14,7 +14,6 @@ import io.quorate.model.SnapshotMetadata;
 import io.quorate.spi.LogWrite;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.lang.management.MemoryPoolMXBean;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -27,25 +26,30 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import javax.management.JMException;
+import javax.management.ObjectName;
 
 /**
  * A benchmark that counts the bytes of a segment log on Linux. Random groups write commands of 100
  * bytes with their hard states, 50 in a batch, and compact at the default limits of snapshots.
  *
  * <pre>
- *   java -Xmx256m -XX:+UseSerialGC -XX:MarkSweepDeadRatio=0 -cp 'JARS/*' LogCosts.java \
- *       DIRECTORY GROUPS COMMANDS [GROUPS_TO_READ]
+ *   java -Xmx256m -XX:+UseSerialGC -XX:MarkSweepDeadRatio=0 -XX:SoftRefLRUPolicyMSPerMB=0 \
+ *       -cp 'JARS/*' LogCosts.java DIRECTORY GROUPS COMMANDS [GROUPS_TO_READ]
  * </pre>
  *
- * <p>Without these options, the collector leaves some garbage, which counts as heap of the log.
- * {@code -DmemoryBytes=N} replaces the default of a server. The first snapshots come within a
- * quarter of their interval. {@code -Dsnapshots=phased} spreads them over a whole one, as an
- * adaptive policy does, and with {@code -Dsnapshots=none} no group compacts.
+ * <p>Without these options, the collector leaves garbage and the caches of the compiler, which
+ * count as heap of the log. {@code -DmemoryBytes=N} replaces the default of a server. The first
+ * snapshots come within a quarter of their interval. {@code -Dsnapshots=phased} spreads them over a
+ * whole one, as an adaptive policy does, and with {@code -Dsnapshots=none} no group compacts.
  *
  * <p><i>Live bytes</i> are the records of the entries that the log must hold, as they were first
  * written. While the groups write, all threads count, and only the cleaner reads. The later reads
  * count only the calling thread, which leaves out the verifier. The program creates a new directory
  * in the given one, and deletes it at the end.
+ *
+ * <p>The heap is sampled between the writes. The figure for the <i>index</i> is the whole heap of
+ * the log except for the entries that the cleaner has read for its next copy.
  */
 public final class LogCosts {
   private static final int COMMANDS_IN_BATCH = 50;
@@ -55,12 +59,16 @@ public final class LogCosts {
       Long.getLong("memoryBytes", Runtime.getRuntime().maxMemory() / 3);
   private static final String SNAPSHOTS = System.getProperty("snapshots", "together");
 
+  /** The bytes of all live objects, and those of the log entries among them. */
+  private record Heap(long bytes, long entryBytes) {}
+
   private final Path directory;
   private final long[] last;
   private final long[] base;
   private final long[] recordBytes;
   private final SplittableRandom random = new SplittableRandom(1);
   private long maxHeap;
+  private long maxIndex;
   private long maxState;
   private long maxFiles;
   private long cleanerBytes;
@@ -94,9 +102,9 @@ public final class LogCosts {
   }
 
   private void run(long commands, int toRead) throws IOException {
-    maxHeap = heap(); // The first measurement loads classes.
+    Heap unused = heap(); // The first measurement loads classes and frees the compiler.
     long written = write(commands);
-    maxHeap -= heap(); // What stays without the log, such as its classes.
+    long withoutLog = heap().bytes();
     long before = counter("rchar");
     try (SegmentLog log = open()) {
       double opening = (counter("rchar") - before) / liveBytes(last.length);
@@ -104,7 +112,7 @@ public final class LogCosts {
           Locale.ROOT,
           "%d groups, %d commands, %.0f MB live | read for a live byte: restart %.2f,"
               + " catch-up %.2f | written for a command: %d B"
-              + " | read for copies: %.0f MB | heap %.2f MB of %.2f"
+              + " | read for copies: %.0f MB | heap %.2f MB, index %.2f MB of %.2f"
               + " | files %d MiB, %.2f of the bound | state %.2f MB%n",
           last.length,
           commands,
@@ -113,7 +121,8 @@ public final class LogCosts {
           read(log, Math.min(toRead, 10), 64),
           written / commands,
           cleanerBytes / 1e6,
-          maxHeap / 1e6,
+          (maxHeap - withoutLog) / 1e6,
+          (maxIndex - withoutLog) / 1e6,
           MEMORY_BYTES / 16e6,
           maxFiles >> 20,
           maxShare,
@@ -145,7 +154,9 @@ public final class LogCosts {
           measuringBytes += counter("rchar");
         }
         if (batch % Math.max(1, batches / SAMPLES) == 0) {
-          maxHeap = Math.max(maxHeap, heap());
+          Heap heap = heap();
+          maxHeap = Math.max(maxHeap, heap.bytes());
+          maxIndex = Math.max(maxIndex, heap.bytes() - heap.entryBytes());
         }
       }
       cleanerBytes = counter("self", "rchar") - readBefore - measuringBytes;
@@ -237,13 +248,35 @@ public final class LogCosts {
     }
   }
 
-  private static long heap() {
-    System.gc();
-    // The present use would include the buffers that other threads have taken since then.
-    return ManagementFactory.getMemoryPoolMXBeans().stream()
-        .map(MemoryPoolMXBean::getCollectionUsage)
-        .mapToLong(usage -> usage == null ? 0 : usage.getUsed())
-        .sum();
+  private static Heap heap() throws IOException {
+    System.gc(); // A soft reference survives the first collection after its last use.
+    long bytes = 0;
+    long entryBytes = 0;
+    for (String line : histogram().lines().toList()) {
+      // A row has a rank, the number of objects, their bytes, and their class.
+      List<String> row = List.of(line.strip().split(" +", -1));
+      if (row.get(0).equals("Total")) {
+        bytes = Long.parseLong(row.get(2));
+      } else if (row.contains(LogEntry.class.getName())) {
+        entryBytes += Long.parseLong(row.get(2));
+      } else if (row.contains(Bytes.class.getName())) {
+        entryBytes += Long.parseLong(row.get(2)) + Long.parseLong(row.get(1)) * PAYLOAD.size();
+      }
+    }
+    return new Heap(bytes, entryBytes);
+  }
+
+  private static String histogram() throws IOException {
+    try {
+      return (String) ManagementFactory.getPlatformMBeanServer()
+          .invoke(
+              new ObjectName("com.sun.management:type=DiagnosticCommand"),
+              "gcClassHistogram",
+              new Object[] {new String[0]},
+              new String[] {String[].class.getName()});
+    } catch (JMException e) {
+      throw new IOException("this JVM cannot count the objects of its heap", e);
+    }
   }
 
   private static long counter(String name) throws IOException {
