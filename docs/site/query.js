@@ -5,7 +5,7 @@
 {
   const QUERY_MESSAGE = 2;
   const PACKAGE_OR_PREFIX = /\b(?:java|io\.quorate)(?:\.[a-z]+)*\.|\bquorate\./g;
-  const FILLER = /^(?:a|an|the|i|my|is|are|do|does|how|what|why|to|of|in|on|for|with)$/i;
+  const FILLER = /^(?:a|an|the|i|my|is|are|do|does|how|what|why|to|of|in|on|for|with|it|its|that|so|and|but)$/i;
 
   const rewrite = query => {
     const all = query.replace(PACKAGE_OR_PREFIX, " ").match(/\w+(?:\.\d+)*/g) ?? [];

@@ -19,6 +19,8 @@ BOOSTS = {
     ("CHANGELOG", "operate/early-previews"): 0.2,
 }
 
+SHORT_SECTION_WORDS = 100
+
 # The prefixes of the settings as properties, by the anchors of their sections.
 PREFIXES = {"snapshotpolicybuilder": "snapshots.", "nettytransportbuilder": "transport.", "tls": "transport.tls."}
 
@@ -70,6 +72,8 @@ def on_post_build(config):
     index["docs"] += [*rows.values(), *javadoc]
     for each in index["docs"]:
         each["boost"] = next((boost for pages, boost in BOOSTS.items() if each["location"].startswith(pages)), 1)
+        # The theme ignores the length of a section, so a long one would win by having every word somewhere.
+        each["boost"] /= max(1, len(each["text"].split()) / SHORT_SECTION_WORDS) ** 0.2
         if "#" not in each["location"]:
             each["boost"] *= 0.6  # The theme counts the top of a page 2.5 times or more.
         alert = "Quorate" + each["location"].removeprefix("operate/troubleshooting.html#").title().replace("-", "")
