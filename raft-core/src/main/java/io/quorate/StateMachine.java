@@ -43,7 +43,8 @@ import org.jspecify.annotations.Nullable;
  * <p>If {@link #apply} throws an exception, the command fails: the caller gets a
  * {@link CommandFailedException} that contains the exception, no replica contains the command, and
  * the cluster continues. Until the servers have agreed on that, they apply nothing else. So
- * exceptions are for bugs, not for expected refusals.
+ * exceptions are for bugs, not for expected refusals. The method may throw only before it changes
+ * the state, because Quorate does not undo such a change.
  *
  * <p>Servers may disagree about a command, for example if they run different releases. The cluster
  * then decides. A server that cannot apply what the others have applied stops, and its stop reason

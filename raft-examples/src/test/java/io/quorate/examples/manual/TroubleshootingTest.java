@@ -18,6 +18,7 @@ class TroubleshootingTest {
   private static final Pattern EXCEPTION =
       Pattern.compile("public [a-z ]*class (\\w+)\\s+extends \\w*(?:Exception|Error)\\b");
   private static final Pattern FINDING = Pattern.compile("[Ff]inding\\(\\s*\"([a-z-]+)\"");
+  private static final Pattern QUOTATION = Pattern.compile("(?m)^> (.+)");
   private static final Pattern ALERT = Pattern.compile("- alert: (\\w+)");
 
   @Test
@@ -50,6 +51,19 @@ class TroubleshootingTest {
         .isNotEmpty()
         .allMatch(alert -> kinds.stream().anyMatch(alert::equalsIgnoreCase)
             || PAGE.prose().contains("| " + alert + " |"));
+  }
+
+  @Test
+  @DisplayName("every quoted message is one of the sources")
+  void quotations() {
+    List<String> texts = sources()
+        .map(file -> Repository.read(file).replaceAll("\"\\s*\\+\\s*\"", ""))
+        .toList();
+
+    assertThat(Page.groups(QUOTATION, PAGE.prose()))
+        .isNotEmpty()
+        .allMatch(quotation -> texts.stream()
+            .anyMatch(text -> Stream.of(quotation.split(" ?… ?")).allMatch(text::contains)));
   }
 
   private static List<String> namesInHeadings() {
