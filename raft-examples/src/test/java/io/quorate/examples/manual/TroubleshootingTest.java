@@ -19,6 +19,7 @@ class TroubleshootingTest {
       Pattern.compile("public [a-z ]*class (\\w+)\\s+extends \\w*(?:Exception|Error)\\b");
   private static final Pattern FINDING = Pattern.compile("[Ff]inding\\(\\s*\"([a-z-]+)\"");
   private static final Pattern QUOTATION = Pattern.compile("(?m)^> (.+)");
+  private static final Pattern COMMENT_LINE = Pattern.compile("(?m)^ *(?://|/?\\*).*");
   private static final Pattern ALERT = Pattern.compile("- alert: (\\w+)");
 
   @Test
@@ -57,7 +58,8 @@ class TroubleshootingTest {
   @DisplayName("every quoted message is one of the sources")
   void quotations() {
     List<String> texts = sources()
-        .map(file -> Repository.read(file).replaceAll("\"\\s*\\+\\s*\"", ""))
+        .map(file -> COMMENT_LINE.matcher(Repository.read(file)).replaceAll(""))
+        .map(code -> code.replaceAll("\"\\s*\\+\\s*\"", ""))
         .toList();
 
     assertThat(Page.groups(QUOTATION, PAGE.prose()))
