@@ -15,6 +15,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The index files make reads cheap, and nothing else depends on them. */
@@ -49,6 +50,7 @@ class IndexFilesTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("whichever byte of an index file is damaged, all entries are right")
   void damage() throws IOException {
     String name = indexed().get(0).indexFile();

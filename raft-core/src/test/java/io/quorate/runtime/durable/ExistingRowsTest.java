@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -155,6 +156,7 @@ class ExistingRowsTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("a server that refuses every snapshot becomes a voter before the change is given up")
   void refusingVoter() throws IOException {
     config = config.toBuilder()

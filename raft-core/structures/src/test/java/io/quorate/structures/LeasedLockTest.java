@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The lock that is not tied to a thread, in virtual time. */
@@ -62,6 +63,7 @@ class LeasedLockTest {
   }
 
   @Test
+  @Tag("slow")
   void theLeaseIsTheCallersAndNobodyRenewsItByDefault() {
     for (Duration lease : List.of(Duration.ofMillis(50), Duration.ofDays(2))) {
       LockHandle handle = lock.withLease(lease).tryAcquire().orElseThrow();

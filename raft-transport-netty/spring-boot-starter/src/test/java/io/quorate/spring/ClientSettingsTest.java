@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -139,6 +140,7 @@ class ClientSettingsTest {
   }
 
   @Test
+  @Tag("slow")
   void aClientWithoutSchedulingWarnsWhenItCampaigns() throws IOException {
     var guard =
         fleet.client(List.of(ClientModeTest.Hourly.class)).getBean(LeaderOnlyPostProcessor.class);

@@ -124,6 +124,7 @@ class ChangingAddressesTest {
   }
 
   @Test
+  @Tag("slow")
   void adoptsAnotherClusterAtANameOnlyAfterTheTimeOfTheCache() throws IOException {
     List<String> only = List.of("a");
     start("a", "127.0.0.10", only);

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -126,6 +127,7 @@ class TwinClusterTest {
   }
 
   @Test
+  @Tag("slow")
   void doesNotRepeatInTheNewClusterWhatTheOldOneMayHaveReceived() {
     try (var client = client().build()) {
       client.propose(1L).join();

@@ -19,6 +19,7 @@ import io.quorate.transport.netty.proto.GroupIntroduction;
 import io.quorate.transport.netty.proto.Lane;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -28,6 +29,7 @@ class AcceptedGroupsTest {
   private static final NodeId B = NodeId.of("b");
 
   @Test
+  @Tag("slow")
   @DisplayName("a connection remembers nothing about groups that the receiver does not have")
   void forgetsUnknownGroups() {
     LocalEnd local = RawEnd.localEnd("cluster", viewOfB(1));

@@ -33,6 +33,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -115,6 +116,7 @@ class ConnectionRenewalTest {
   }
 
   @ParameterizedTest
+  @Tag("slow")
   @CsvSource({"true,false", "false,false", "true,true"})
   @DisplayName("the newer connection is read when the older one has ended or fallen silent")
   void newerConnectionWaits(boolean ends, boolean hasTls, @TempDir Path files) throws Exception {

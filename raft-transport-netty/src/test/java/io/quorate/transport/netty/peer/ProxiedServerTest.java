@@ -37,6 +37,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -277,6 +278,7 @@ class ProxiedServerTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("a link leaves a proxy that stalls after each handshake, and returns later")
   void leavesStallingProxy() throws Exception {
     NettyTransport a = startWithWrongMtu(ownAddress);
