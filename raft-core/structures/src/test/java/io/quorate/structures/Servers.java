@@ -64,8 +64,9 @@ final class Servers implements AutoCloseable {
 
   @Override
   public void close() {
+    // The leader closes last, or it could wait for a follower to take over without a quorum.
+    Steady.close(List.of(first.node(), second.node(), leader.node()));
     // Only a close on the test's thread releases the locks of that thread without a wait.
-    Steady.close(nodes());
     all.forEach(Structures::close);
     cluster.close();
   }
