@@ -29,6 +29,7 @@ class CaptureSimulationTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("no seed fails, and servers send the captures that they keep")
   void allSeeds() {
     long[] seeds = LongStream.iterate(Long.getLong("simulation.first", 1), seed -> seed + 1)

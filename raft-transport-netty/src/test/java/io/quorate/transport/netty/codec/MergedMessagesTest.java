@@ -19,6 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.sessions.JqwikSession;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class MergedMessagesTest {
@@ -58,6 +59,7 @@ class MergedMessagesTest {
   }
 
   @Test
+  @Tag("slow")
   void allFieldsComeBackInOrder() {
     List<Message> samples = samples();
     assertThat(samples)
