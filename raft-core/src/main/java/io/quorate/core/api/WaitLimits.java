@@ -39,4 +39,9 @@ public record WaitLimits(long timeout) {
   public long failing() {
     return timeout / 4 * 3;
   }
+
+  /** Returns the longest pause between two attempts to find a better leader. */
+  public long longestBackoff() {
+    return 64 * timeout;
+  }
 }

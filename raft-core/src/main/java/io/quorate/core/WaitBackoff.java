@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.core;
+
+import static io.quorate.core.api.WaitLimits.NEVER;
+
+import io.quorate.core.api.WaitLimits;
+import io.quorate.model.NodeId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Limits how often a follower helps to replace a slow leader. If all servers are slow, the next
+ * leader is no better. So the third leader in a row stays until there was a calm time, which
+ * doubles with each replacement. The second one may be replaced, because the degraded server can
+ * have won the election.
+ */
+final class WaitBackoff {
+  private static final int MAX_MOVES = 2;
+
+  /** Number of election timeouts within which the election of a challenger should have ended. */
+  private static final int ELECTION = 4;
+
+  private final NodeState state;
+  private final WaitLimits limits;
+
+  // The last leader that this server has helped to replace, and the calm time that must follow.
+  private @Nullable NodeId replaced;
+  private long replacedAt = NEVER;
+  private long neededCalm;
+
+  // The last known leader, and how often it has changed since the last calm time.
+  private @Nullable NodeId lastLeader;
+  private int moves;
+
+  WaitBackoff(NodeState state, WaitLimits limits) {
+    this.state = state;
+    this.limits = limits;
+  }
+
+  /** Notes the present leader, and the time for which all work has been prompt. */
+  void update(long calmFor) {
+    NodeId leader = state.role.leader();
+    if (leader != null && !leader.equals(lastLeader)) {
+      moves += lastLeader == null ? 0 : 1;
+      lastLeader = leader;
+    }
+    if (calmFor >= Math.max(neededCalm, limits.slow())) {
+      moves = 0;
+    }
+  }
+
+  boolean allowsReplacement() {
+    boolean isBack = replaced != null && state.contact.isLeader(replaced);
+    return moves < MAX_MOVES || (isBack && state.now - replacedAt >= neededCalm);
+  }
+
+  /** Notes that this server helps to replace its present leader. */
+  void onReplacement() {
+    boolean isRelapse = state.now - replacedAt < 2 * limits.longestBackoff();
+    neededCalm = isRelapse ? Math.min(2 * neededCalm, limits.longestBackoff()) : limits.timeout();
+    replaced = state.role.leader();
+    replacedAt = state.now;
+  }
+
+  boolean hasJustReplaced(NodeId server) {
+    return server.equals(replaced)
+        && state.now - replacedAt < ELECTION * state.options.electionTimeout();
+  }
+}
