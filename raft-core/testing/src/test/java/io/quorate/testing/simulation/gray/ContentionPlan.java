@@ -119,7 +119,8 @@ record ContentionPlan(
             ? 1024L * amount * (entrance.isRemote() ? 9 : 5)
             : usual.memoryBytes(),
         cause == Cause.SLOW_CALL ? 1 : usual.applyThreads(),
-        cause == Cause.KEYS_OFF);
+        cause == Cause.KEYS_OFF ? GrayServer.Keys.STAY_OFF : usual.keys(),
+        usual.sync());
   }
 
   @Override

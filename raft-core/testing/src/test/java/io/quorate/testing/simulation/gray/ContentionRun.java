@@ -54,7 +54,8 @@ final class ContentionRun implements SimulatedNetwork.Observer {
     this.timeline = timeline;
     cluster = new GrayCluster(plan.seed(), plan.shape(), plan.setup(), this);
     random = cluster.newRandom();
-    client = new SimulatedClient(cluster, plan.entrance().server());
+    client =
+        new SimulatedClient(cluster, plan.entrance().server(), CallerProfile.DEFAULT.roundTrip());
   }
 
   static Contention play(ContentionPlan plan, Timeline timeline) {

@@ -45,16 +45,21 @@ final class GrayCluster implements AutoCloseable {
     groups = shape.groups();
     random = new SplittableRandom(~seed);
     network = new SimulatedNetwork(time, seed, observer);
-    if (!setup.awaitsKeys()) {
+    if (setup.keys() != GrayServer.Keys.STAY_OFF) {
       network.queueExtensions();
     }
   }
 
-  /** Starts all servers with empty logs, and waits until they are ready. */
-  void start() throws IOException {
+  /** Starts all servers with empty logs. */
+  void launch() throws IOException {
     for (NodeId id : voters()) {
       servers.put(id, new GrayServer(this, id, MemoryLogStorage.create(), groups));
     }
+  }
+
+  /** Launches the servers, and waits until they are ready. */
+  void start() throws IOException {
+    launch();
     await("form", () -> probe().areAllReady());
     if (shape.leaders() == Leaders.PREFERRED) {
       NodeId first = voters().get(0);

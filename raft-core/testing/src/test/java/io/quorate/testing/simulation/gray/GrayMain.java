@@ -17,6 +17,7 @@ import java.util.stream.LongStream;
  *
  * <ul>
  *   <li>{@code --contention} plays bursts and bystanders on healthy servers instead
+ *   <li>{@code --callers} plays varied callers with a light load instead
  *   <li>{@code --only=REGEX} skips the seeds whose plan does not contain the pattern
  *   <li>{@code --fail-fast} ends after the first failed run
  *   <li>{@code --trace} prints the log, the reports and the outcomes of requests
@@ -49,6 +50,7 @@ public final class GrayMain {
       } else {
         switch (argument) {
           case "--contention" -> draw = ContentionPlan::draw;
+          case "--callers" -> draw = CallerPlan::draw;
           case "--fail-fast" -> failsFast = true;
           case "--trace" -> detail = Timeline.Detail.REPORTS;
           case "--messages" -> detail = Timeline.Detail.MESSAGES;

@@ -36,7 +36,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
 /** A simulated server with a log in memory, whose state machines do nothing but take time. */
@@ -44,11 +43,31 @@ final class GrayServer implements AutoCloseable {
   /**
    * The resources of each server.
    *
-   * @param awaitsKeys whether the servers want idempotency keys, but never learn that the others
-   *     support them
+   * @param sync longest write of a healthy disk
    */
-  record Setup(long memoryBytes, int applyThreads, boolean awaitsKeys) {
-    static final Setup DEFAULT = new Setup(1L << 30, 6, false);
+  record Setup(long memoryBytes, int applyThreads, Keys keys, Duration sync) {
+    static final Setup DEFAULT = of(CallerProfile.DEFAULT);
+
+    static Setup of(CallerProfile callers) {
+      return new Setup(
+          1L << 30, 6, callers.keyedPercent() > 0 ? Keys.USED : Keys.UNUSED, callers.sync());
+    }
+
+    Setup with(Keys other) {
+      return new Setup(memoryBytes, applyThreads, other, sync);
+    }
+  }
+
+  /** Whether the servers want idempotency keys. */
+  enum Keys {
+    UNUSED,
+    USED,
+
+    /** The group is bootstrapped, so it serves before the last member lets the keys come on. */
+    LATE,
+
+    /** The servers want them, but never learn that the others support them. */
+    STAY_OFF
   }
 
   /** Name of a watch whose condition never holds. */
@@ -57,8 +76,7 @@ final class GrayServer implements AutoCloseable {
   private static final ClientAccess<Long> CLIENTS = new ClientAccess<>(
       Codec.int64(), Map.of(), Map.of(), true, Map.of(NEVER, any -> Optional.empty()));
   private static final KeySettings<Long> KEYS =
-      KeySettings.of(Codec.int64(), Duration.ofHours(1), 1_000);
-  private static final long HEALTHY_WRITE_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+      KeySettings.of(Codec.int64(), Duration.ofHours(1), 100_000);
   private static final List<String> WORKERS =
       List.of("loop", "apply", "log-writer", "log-reader", "events", "heartbeats");
 
@@ -108,11 +126,12 @@ final class GrayServer implements AutoCloseable {
       workers.spend(about(commandNanos) + atOwnPace(entry.command().getLong(0)));
       return entry.index();
     };
+    ClusterConfiguration members = ClusterConfiguration.ofVoters(voters);
     NodeSettings<Bytes, Long> settings = new NodeSettings<>(
         new GroupId(nodes.size()),
-        new Application<>(machine, Codec.bytes(), CLIENTS, setup.awaitsKeys ? KEYS : null),
+        new Application<>(machine, Codec.bytes(), CLIENTS, setup.keys == Keys.UNUSED ? null : KEYS),
         RaftConfig.DEFAULT,
-        new StartMode.Seeds(ClusterConfiguration.ofVoters(voters)),
+        setup.keys == Keys.LATE ? new StartMode.Bootstrap(members) : new StartMode.Seeds(members),
         List.of(),
         Collections.emptyNavigableMap());
     CoreOptions options = NodeStarter.coreOptions(RaftConfig.DEFAULT)
@@ -190,7 +209,7 @@ final class GrayServer implements AutoCloseable {
     commandNanos = 0;
     isPaused = false;
     workers.release();
-    workers.slow("log-writer", HEALTHY_WRITE_NANOS);
+    workers.slow("log-writer", setup.sync.toNanos());
   }
 
   /** Returns whether the process can run a caller, or answer a probe. */

@@ -18,18 +18,21 @@ import io.quorate.testing.simulation.network.SimulatedNetwork;
 import io.quorate.testing.simulation.time.VirtualTime;
 import io.quorate.wire.Fields;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A remote client with one intact connection to one server, as behind a load balancer. It runs the
+ * A remote client with one connection to one server, as behind a load balancer. It runs the
  * {@link ClientSession} of {@code RaftClient} with the same pauses, but sends no second attempt
  * beside a late one.
  */
 final class SimulatedClient {
-  private static final long LATENCY_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
   private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
 
   private final SimulatedNetwork network;
@@ -39,7 +42,16 @@ final class SimulatedClient {
   private final ClientSession<Call> session =
       new ClientSession<>(SessionLimits.CLIENTS, new Owner());
 
-  SimulatedClient(GrayCluster cluster, NodeId server) {
+  private final long oneWayNanos;
+
+  /** For each request without an answer, what happens if the connection breaks. */
+  private final Map<Object, Runnable> unanswered = new LinkedHashMap<>();
+
+  private long disconnectedUntil = -1;
+  private int failedOpenings;
+
+  SimulatedClient(GrayCluster cluster, NodeId server, Duration roundTrip) {
+    this.oneWayNanos = roundTrip.toNanos() / 2;
     this.network = cluster.network();
     this.time = cluster.time();
     this.random = cluster.newRandom();
@@ -52,10 +64,26 @@ final class SimulatedClient {
   }
 
   CompletableFuture<?> propose(Bytes command, Duration timeout) {
-    Call call = new Call(command, time.now() + timeout.toNanos());
+    return propose(command, timeout, () -> {});
+  }
+
+  CompletableFuture<ClientResponse> propose(Bytes command, Duration timeout, Runnable onRequest) {
+    Call call = new Call(command, time.now() + timeout.toNanos(), onRequest);
     time.at(time.now(), () -> session.add(call));
     time.at(call.deadline, call::giveUp);
     return call.future;
+  }
+
+  /** Breaks the connection, and refuses a new one until this time. */
+  void disconnect(long until) {
+    disconnectedUntil = until;
+    List<Runnable> lost = List.copyOf(unanswered.values());
+    unanswered.clear();
+    lost.forEach(Runnable::run);
+  }
+
+  private boolean isConnected() {
+    return time.now() > disconnectedUntil;
   }
 
   /** Leaves a watch on the server that waits for this time. */
@@ -76,21 +104,45 @@ final class SimulatedClient {
         response -> {});
   }
 
+  /** Sends a request. The handler gets null if the connection is broken. */
   private void ask(
-      ClientRequest.Action action, Fields fields, long nanos, Consumer<ClientResponse> handler) {
-    long millis = Math.max(1, TimeUnit.NANOSECONDS.toMillis(nanos));
+      ClientRequest.Action action,
+      Fields fields,
+      long nanos,
+      Consumer<@Nullable ClientResponse> handler) {
+    if (!isConnected()) {
+      carry(() -> handler.accept(null));
+      return;
+    }
+    long millis = Math.max(
+        1, Math.min(ClientRequest.MAX_TIMEOUT_MILLIS, TimeUnit.NANOSECONDS.toMillis(nanos)));
     Bytes request = new ClientRequest(
             GroupId.FIRST, millis, action, fields.isEmpty() ? IdentityFields.ANY : fields)
         .toBytes();
+    Object id = new Object();
+    unanswered.put(id, () -> handler.accept(null));
+    Consumer<Bytes> deliver = answer -> {
+      if (unanswered.remove(id) != null) {
+        handler.accept(ClientResponse.fromBytes(answer));
+      }
+    };
     carry(() -> {
-      CompletableFuture<?> unused = network
-          .askAsOperator(server, request)
-          .thenAccept(answer -> carry(() -> handler.accept(ClientResponse.fromBytes(answer))));
+      if (unanswered.containsKey(id)) {
+        CompletableFuture<?> unused = network
+            .askAsOperator(server, request)
+            .thenAccept(answer -> carry(() -> deliver.accept(answer)));
+      }
     });
   }
 
+  private void backOff(int failures, int firstMillis, int maxMillis, Runnable retry) {
+    int longest = Math.min(maxMillis, firstMillis << Math.min(failures - 1, 10));
+    time.at(
+        time.now() + TimeUnit.MILLISECONDS.toNanos(random.nextInt(longest / 2, longest)), retry);
+  }
+
   private void carry(Runnable delivery) {
-    time.at(time.now() + LATENCY_NANOS, delivery);
+    time.at(time.now() + oneWayNanos, delivery);
   }
 
   private final class Owner implements ClientSession.Owner<Call> {
@@ -98,8 +150,10 @@ final class SimulatedClient {
     public void open() {
       long mark = random.nextLong();
       ask(new ClientRequest.OpenSession(mark), Fields.NONE, Episode.TIMEOUT, response -> {
-        if (response.outcome() != Outcome.DONE) {
-          throw new IllegalStateException("the idle cluster opens no session: " + response);
+        if (response == null || response.outcome() != Outcome.DONE) {
+          session.onNotOpened(response);
+          backOff(++failedOpenings, 200, 3200, session::openAgain);
+          return;
         }
         session.onOpened(response, mark);
         tick();
@@ -127,9 +181,12 @@ final class SimulatedClient {
     private final RetryState retries = new RetryState();
     private final RetriedCommand command;
     private final long deadline;
+    private final Runnable onRequest;
+    private boolean wasConnected;
     private String reason = "no server has answered";
 
-    Call(Bytes bytes, long deadline) {
+    Call(Bytes bytes, long deadline, Runnable onRequest) {
+      this.onRequest = onRequest;
       this.command = new RetriedCommand(bytes, retries);
       this.deadline = deadline;
     }
@@ -152,13 +209,23 @@ final class SimulatedClient {
     void send() {
       if (!future.isDone() && session.begin(this, server)) {
         retries.onSent();
+        onRequest.run();
+        wasConnected = isConnected();
         ask(command.action(), command.fields(), deadline - time.now(), this::onAnswer);
         session.sendWaiting();
       }
     }
 
-    private void onAnswer(ClientResponse response) {
+    private void onAnswer(@Nullable ClientResponse response) {
       if (future.isDone()) {
+        return;
+      } else if (response == null) {
+        if (wasConnected) {
+          retries.onLost();
+        } else {
+          retries.onUndelivered();
+        }
+        retry(null, 10, 320);
         return;
       }
       switch (retries.onAnswer(response.outcome())) {
@@ -174,13 +241,11 @@ final class SimulatedClient {
       }
     }
 
-    private void retry(ClientResponse response, int firstMillis, int maxMillis) {
-      reason = response.content().toUtf8();
+    private void retry(@Nullable ClientResponse response, int firstMillis, int maxMillis) {
+      reason =
+          response == null ? "the connection is broken" : response.content().toUtf8();
       if (session.onRetry(this, response)) {
-        int longest = Math.min(maxMillis, firstMillis << Math.min(command.countPause() - 1, 10));
-        time.at(
-            time.now() + TimeUnit.MILLISECONDS.toNanos(random.nextInt(longest / 2, longest)),
-            this::send);
+        backOff(command.countPause(), firstMillis, maxMillis, this::send);
       }
     }
 
