@@ -4,7 +4,7 @@ package io.quorate.client;
 import io.quorate.model.Bytes;
 import io.quorate.wire.Fields;
 
-/** The choices of an operator that travel as empty, optional fields of a request. */
+/** The choices of a client that travel as empty, optional fields of a request. */
 public enum RequestFlag {
   /**
    * The client insists on a membership change. A server that ignores this can at most refuse the
@@ -22,12 +22,27 @@ public enum RequestFlag {
    * The client accepts a backup that no quorum has confirmed. A server that ignores this can at
    * most fail to take the backup.
    */
-  UNCONFIRMED_BACKUP(22);
+  UNCONFIRMED_BACKUP(22),
+
+  /**
+   * The client takes the finding {@code degraded}, for which the CLI of preview 6 or earlier would
+   * exit with 1. A server that ignores this has no such finding.
+   */
+  ADVISORIES(24);
 
   private final int number;
 
   RequestFlag(int number) {
     this.number = number;
+  }
+
+  /** Returns the fields of a request, with {@link #ADVISORIES} if it asks for reports. */
+  public static Fields withAdvisories(ClientRequest.Action action, Fields fields) {
+    return action instanceof ClientRequest.Status
+            || action instanceof ClientRequest.ListGroups
+            || action instanceof ClientRequest.ListGroupsOf
+        ? ADVISORIES.addTo(fields)
+        : fields;
   }
 
   /** Returns these fields and this flag. */
