@@ -8,7 +8,6 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -23,9 +22,6 @@ final class ReadChannels {
 
   /** Open files. The most recently used file is the last one. */
   private final Map<SnapshotHeader, FileChannel> open = new LinkedHashMap<>(16, 0.75f, true);
-
-  /** Value of {@link SnapshotDirectory#replacements} when the open files were opened. */
-  private long replacements;
 
   ReadChannels(SnapshotDirectory directory) {
     this.directory = directory;
@@ -43,24 +39,17 @@ final class ReadChannels {
         throw e;
       } catch (ClosedChannelException e) {
         // The file was closed by an interrupt of another reader, to limit the number of open files,
-        // or together with the snapshot or the store. The next attempt opens the file again, or
-        // fails if it does not exist.
+        // for its replacement, or together with the snapshot or the store. The next attempt opens
+        // the file again, or fails if it does not exist.
         forget(header, channel);
       }
     }
   }
 
   private synchronized FileChannel channel(SnapshotHeader header) throws IOException {
-    long present = directory.replacements();
-    if (present != replacements) {
-      replacements = present;
-      for (SnapshotHeader opened : List.copyOf(open.keySet())) {
-        forget(opened);
-      }
-    }
     FileChannel channel = open.get(header);
-    if (channel == null || !channel.isOpen()) {
-      channel = directory.openReader(header);
+    if (channel == null) {
+      channel = directory.openChunkReader(header);
       open.put(header, channel);
       if (open.size() > MAX_OPEN) {
         Iterator<FileChannel> leastRecent = open.values().iterator();

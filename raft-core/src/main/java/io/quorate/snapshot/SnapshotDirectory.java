@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -22,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -62,8 +62,8 @@ final class SnapshotDirectory implements AutoCloseable {
   private Iterator<GroupId> unchecked = Collections.emptyIterator();
   private @Nullable GroupId lacking;
 
-  /** Number of published files that a new file of the same content has replaced. */
-  private final AtomicLong replacements = new AtomicLong();
+  /** The readers that open their file again if it is closed, with these files. */
+  private final Map<FileChannel, Path> chunkReaders = new HashMap<>();
 
   /** An open file of a snapshot that is not published yet. */
   record Draft(Path file, FileChannel channel) {}
@@ -246,11 +246,6 @@ final class SnapshotDirectory implements AutoCloseable {
     return new BackgroundSync(files::inBackground);
   }
 
-  /** Returns a number that changes whenever an open file may no longer be the published one. */
-  long replacements() {
-    return replacements.get();
-  }
-
   /**
    * Publishes a draft by renaming its file. The content of the draft must be durable. It replaces a
    * published file of the same content, because that file may be damaged or gone.
@@ -262,8 +257,8 @@ final class SnapshotDirectory implements AutoCloseable {
     String name = FileNames.published(header);
     Path file = path.resolve(name);
     if (before.contains(snapshot)) {
+      closeChunkReaders(file); // Windows does not replace an open file.
       move(draft, file);
-      replacements.incrementAndGet();
       release(draft);
       files.syncDirectory(path);
       return;
@@ -332,7 +327,23 @@ final class SnapshotDirectory implements AutoCloseable {
     return channel;
   }
 
+  /** Like {@link #openReader}, but the channel is also closed when its file is replaced. */
+  synchronized FileChannel openChunkReader(SnapshotHeader header) throws IOException {
+    FileChannel channel = openReader(header);
+    chunkReaders.put(channel, fileOf(header));
+    return channel;
+  }
+
+  private void closeChunkReaders(Path file) throws IOException {
+    for (FileChannel reader : List.copyOf(chunkReaders.keySet())) {
+      if (file.equals(chunkReaders.get(reader))) {
+        closeReader(reader);
+      }
+    }
+  }
+
   synchronized void closeReader(FileChannel channel) throws IOException {
+    chunkReaders.remove(channel);
     readers.remove(channel);
     channel.close();
   }
