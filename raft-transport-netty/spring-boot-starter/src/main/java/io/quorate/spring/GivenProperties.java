@@ -164,6 +164,15 @@ final class GivenProperties {
     return properties.keySet().stream().anyMatch(key -> key.startsWith(key(name)));
   }
 
+  /** Removes these properties and those below them, unless one of them has a value. */
+  void removeIfAllEmpty(List<String> names) {
+    Map<String, Given> below = new TreeMap<>(properties);
+    below.keySet().removeIf(key -> names.stream().noneMatch(name -> key.startsWith(key(name))));
+    if (below.values().stream().allMatch(given -> given.text().isBlank())) {
+      properties.keySet().removeAll(below.keySet());
+    }
+  }
+
   /** Removes a property, and returns its value. As in Spring, an empty value is none. */
   <V> Optional<V> take(String name, Function<String, V> parser) {
     return Optional.ofNullable(properties.remove(key(name)))

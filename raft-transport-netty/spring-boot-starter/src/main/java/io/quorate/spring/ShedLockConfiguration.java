@@ -2,14 +2,21 @@
 package io.quorate.spring;
 
 import io.quorate.structures.Structures;
+import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
+import net.javacrumbs.shedlock.core.LockProvider;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Fallback;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.core.io.support.PropertiesLoaderUtils;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.util.ClassUtils;
 
@@ -37,7 +44,10 @@ final class ShedLockConfiguration {
   @Fallback
   @Lazy(false)
   ExtensibleLockProvider quorateLockProvider(
-      Optional<Structures> structures, StarterSettings settings) {
+      Optional<Structures> structures,
+      StarterSettings settings,
+      ConfigurableListableBeanFactory beans) {
+    warnIfAmbiguous(beans);
     if (settings.isClient() && !settings.isTrainingRun) {
       structures.ifPresent(ClientMode::requireRemote);
     }
@@ -45,5 +55,32 @@ final class ShedLockConfiguration {
         StarterSettings.SHEDLOCK + "=true",
         StarterSettings.STRUCTURES + "=false",
         "the structures keep the locks")));
+  }
+
+  /** Only warns, because an application whose methods all name their provider is right. */
+  private static void warnIfAmbiguous(ConfigurableListableBeanFactory beans) {
+    List<String> providers = List.of(beans.getBeanNamesForType(LockProvider.class, true, false));
+    String version = shedLockVersion(beans);
+    if (providers.size() > 1 && version.matches("6\\..*|7\\.[01]\\..*|7\\.2\\.0")) {
+      LoggerFactory.getLogger(ShedLockConfiguration.class)
+          .warn(
+              "ShedLock {} does not choose among the providers {}, so each @SchedulerLock method fails"
+                  + " unless @LockProviderToUse names one on the method, its class or its package."
+                  + " ShedLock 7.2.1 and later choose the provider of the application.",
+              version,
+              providers);
+    }
+  }
+
+  /** Returns an empty text if the version is unknown. ShedLock's manifest does not have it. */
+  private static String shedLockVersion(ConfigurableListableBeanFactory beans) {
+    String file = "META-INF/maven/net.javacrumbs.shedlock/shedlock-spring/pom.properties";
+    try {
+      return PropertiesLoaderUtils.loadProperties(
+              new ClassPathResource(file, beans.getBeanClassLoader()))
+          .getProperty("version", "");
+    } catch (IOException e) {
+      return "";
+    }
   }
 }

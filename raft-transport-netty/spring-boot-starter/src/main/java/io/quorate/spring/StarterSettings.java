@@ -102,9 +102,12 @@ final class StarterSettings {
     List.of(ENABLED, STRUCTURES, PROBES).forEach(name -> takeSwitch(name, isOn(environment, name)));
     takeSwitch(SHEDLOCK, isTurnedOn(environment, SHEDLOCK));
     allowsClients = given.take(CLIENTS, StarterSettings::truth).orElse(false);
-    servers = given
-        .take(ClientMode.SERVERS, text -> List.of(text.split("\\s*,\\s*", -1)))
-        .orElse(List.of());
+    if (given.text(ClientMode.SERVERS).filter(String::isEmpty).isPresent()) {
+      // A test can undo the properties of a client only by emptying them. Other empty values stay
+      // mistakes, because a variable that production lacks must not start a server for development.
+      given.removeIfAllEmpty(OF_A_CLUSTER);
+    }
+    servers = given.take(ClientMode.SERVERS, StarterSettings::addresses).orElse(List.of());
     allowsDevelopment =
         given.take(DEVELOPMENT, StarterSettings::truth).orElseGet(() -> !isInCloud(environment));
     lease = given.take(LEASE, Parse::duration);
@@ -275,6 +278,15 @@ final class StarterSettings {
     };
   }
 
+  private static List<String> addresses(String text) {
+    List<String> addresses =
+        Stream.of(text.split("[,;\\s]")).filter(item -> !item.isEmpty()).toList();
+    if (addresses.isEmpty()) {
+      throw new IllegalArgumentException("the list has no address");
+    }
+    return addresses;
+  }
+
   private static boolean truth(String text) {
     String word = text.toLowerCase(Locale.ROOT);
     if (!ON.contains(word) && !OFF.contains(word)) {
@@ -295,6 +307,14 @@ final class StarterSettings {
     try {
       return RaftProperties.of(all);
     } catch (IllegalArgumentException e) {
+      for (String name : all.keySet()) {
+        if (name.matches("(?i)quorate\\.clients?\\..*")) {
+          throw new SetupException(
+              name + " is no property of the starter.",
+              "Name the servers in " + ClientMode.SERVERS
+                  + ". For other options, see docs/use/spring-clients.md.");
+        }
+      }
       throw new SetupException(
           "A property below \"quorate\" is wrong: " + e.getMessage(),
           "Correct it. docs/use/spring-boot.md describes the properties.");

@@ -3,6 +3,7 @@ package io.quorate.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.quorate.RaftServer;
 import io.quorate.spring.Applications.Adder;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.context.annotation.ImportCandidates;
 import org.springframework.context.annotation.Bean;
@@ -159,5 +161,36 @@ class ClientSettingsTest {
             .client(List.of(DisabledClientCheck.class), "quorate.enabled=false")
             .getBeansOfType(Structures.class))
         .isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a:1 b:2", "a:1;b:2", "a:1, b:2,", "a:1\nb:2\n"})
+  void theServersMayHaveAnyUsualSeparator(String text) {
+    var environment = Applications.environment(Map.of("QUORATE_CLIENT_SERVERS", text));
+    assertThat(new StarterSettings(environment).servers).containsExactly("a:1", "b:2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"quorate.client.server", "quorate.clients.servers", "quorate.client.hosts"})
+  void aMistypedNameGetsTheRightOne(String name) {
+    var settings = new StarterSettings(environment("quorate.cluster=c " + name + "=a:1"));
+    assertThatThrownBy(() -> settings.ofServer(Map.of()))
+        .hasMessageContainingAll(name, "quorate.client.servers")
+        .hasMessageNotContaining("RaftClient");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "quorate.client.servers= quorate.cluster=, true",
+    "quorate.client.servers= quorate.cluster= quorate.transport.tls=, true",
+    "quorate.client.servers= quorate.cluster=c, false",
+    "quorate.client.servers= quorate.cluster= quorate.id=n1, false",
+    "quorate.cluster=, false"
+  })
+  void emptyValuesUndoAClientOnlyTogether(String properties, boolean isUndone) {
+    var settings = new StarterSettings(environment(properties));
+    assertThat(settings.isDevelopment()).isEqualTo(isUndone);
+    assertThat(catchThrowable(() -> settings.ofServer(Map.of())) == null).isEqualTo(isUndone);
   }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.spring;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,7 +9,9 @@ import io.quorate.RaftException;
 import io.quorate.RaftServer;
 import io.quorate.fixtures.Await;
 import io.quorate.structures.Structures;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -29,6 +32,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.context.annotation.Bean;
 
 /** The bean for ShedLock. {@link ShedLockKitTest} has the contract of the provider. */
@@ -165,5 +170,29 @@ class ShedLockBeanTest {
             List.of(), ON, "quorate.structures.clients=false", "quorate.structures.enabled=false"))
         .hasStackTraceContaining(
             "quorate.shedlock.enabled=true contradicts quorate.structures.enabled=false");
+  }
+
+  @ParameterizedTest
+  @Tag("slow")
+  @CsvSource({"5.16.0, 0", "6.10.0, 1", "7.2.0, 1", "7.2.1, 0", "7.10.0, 0"})
+  void aReleaseThatCannotChooseAProviderGetsAWarning(String version, int warnings) {
+    var client = fleet.client(List.of(Wrapper.class), ON);
+    var beans = client.getBeanFactory();
+    beans.setBeanClassLoader(new ClassLoader(beans.getBeanClassLoader()) {
+      @Override
+      public InputStream getResourceAsStream(String name) {
+        assertThat(getResource(name)).as("the real file").isNotNull();
+        return new ByteArrayInputStream(("version=" + version).getBytes(UTF_8));
+      }
+    });
+    Runnable create = () -> new ShedLockConfiguration()
+        .quorateLockProvider(
+            Optional.of(client.getBean(Structures.class)),
+            client.getBean(StarterSettings.class),
+            beans);
+
+    assertThat(Warnings.during(ShedLockConfiguration.class, create))
+        .hasSize(warnings)
+        .allMatch(line -> line.contains("@LockProviderToUse") && line.contains("own"));
   }
 }
