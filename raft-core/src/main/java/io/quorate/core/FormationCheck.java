@@ -81,6 +81,7 @@ record FormationCheck(
   private String howToAdd() {
     return "add this server on any server of the cluster: change(c -> c.addVoter(" + self
         + ", address)) in each group, or run quorate member add or quorate member replace"
-        + " with --all-groups";
+        + " with --all-groups. If none of the seeds is still a member, first restart this"
+        + " server with the present members as its seeds";
   }
 }

@@ -402,7 +402,10 @@ record Membership(NodeState state, LeaderLog leaderLog, MemberDetails details) {
             + (match == 0 ? " has not answered for " : " has made no progress for ")
             + patience / 1_000_000
             + " ms: "
-            + catchUp.describe(match);
+            + catchUp.describe(match)
+            + (match == 0
+                ? ". Check that it runs, and that one of its seeds is still a member"
+                : "");
       }
     }
     return null;

@@ -5,22 +5,37 @@ import io.quorate.Health;
 import io.quorate.model.Finding;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.regex.Pattern;
 
 /** Merges the findings of a server's groups, so that each problem appears once with its groups. */
 final class GroupFindings {
   /** The kinds whose reason is a matter of the whole server, and so the same in all groups. */
   private static final Set<String> ONE_REASON = Set.of("no-answer", "clock", "removed");
 
+  /** A time, an index or the id of a group, in which the texts of one reason differ. */
+  private static final Pattern NUMBER = Pattern.compile("\\bg?\\d[\\d.]*");
+
   /** What makes two findings the same. */
   record Problem(String kind, NodeId server) {}
 
-  /** The finding of the first group, and all groups with this problem. */
-  private record Merged(Finding first, GroupId firstGroup, GroupIdSummary groups) {
+  /**
+   * The finding of the first group, all groups with this problem, and up to two of their reasons.
+   */
+  private record Merged(
+      Finding first, GroupId firstGroup, GroupIdSummary groups, Set<String> reasons) {
+    void add(GroupId group, Finding finding) {
+      groups.add(group);
+      if (reasons.size() < 2) {
+        reasons.add(NUMBER.matcher(finding.toString()).replaceAll(""));
+      }
+    }
+
     Finding toFinding() {
       boolean isNamed = groups.size() == 1
           && !firstGroup.equals(GroupId.FIRST)
@@ -30,10 +45,10 @@ final class GroupFindings {
     }
 
     private String advice() {
-      return groups.size() == 1 || ONE_REASON.contains(first.kind())
+      return reasons.size() == 1 || ONE_REASON.contains(first.kind())
           ? first.advice()
-          : first.advice() + " This reason and advice apply only to group " + firstGroup.value()
-              + ". The other groups have their own reasons: see \"quorate status --group N\", or"
+          : first.advice() + " This reason and advice are those of group " + firstGroup.value()
+              + ". Some other groups have their own reasons: see \"quorate status --group N\", or"
               + " health() of their nodes.";
     }
   }
@@ -47,9 +62,8 @@ final class GroupFindings {
         problems
             .computeIfAbsent(
                 new Problem(finding.kind(), finding.server()),
-                any -> new Merged(finding, group, new GroupIdSummary()))
-            .groups
-            .add(group);
+                any -> new Merged(finding, group, new GroupIdSummary(), new HashSet<>()))
+            .add(group, finding);
       }
     });
     return problems.values().stream()

@@ -26,8 +26,12 @@ class ManyGroupsHealthTest {
   ManyGroupsHealthTest() throws IOException {}
 
   private void startAndStop(long group) throws IOException {
+    startAndStop(group, "broken");
+  }
+
+  private void startAndStop(long group, String reason) throws IOException {
     RaftNode<String, String> node = server.lead(group, entry -> {
-      throw new AssertionError("broken");
+      throw new AssertionError(reason);
     });
     CompletableFuture<?> unused = node.propose("x");
     server.workers.runAll();
@@ -75,11 +79,12 @@ class ManyGroupsHealthTest {
   @DisplayName("a finding does not pass off the reason of one group as that of all")
   void ownReasons() throws IOException {
     startAndStop(7);
+    startAndStop(8);
     assertThat(server.runtime.health(Set.of()).findings().get(0).advice()).doesNotContain("other");
 
-    startAndStop(9);
+    startAndStop(9, "stuck");
     assertThat(server.runtime.health(Set.of()).findings().get(0).advice())
-        .contains("only to group 7", "their own reasons", "quorate status --group");
+        .contains("those of group 7", "their own reasons", "quorate status --group");
   }
 
   @Test
