@@ -217,4 +217,29 @@ class AllGroupsTest {
           .contains("quorum already: 4 groups");
     }
   }
+
+  @Test
+  void eachChangeOfOneGroupNamesTheOthers() throws IOException {
+    try (TestServers servers = TestServers.ofGroups(data, "n1", "n2")) {
+      for (String id : List.of("n1", "n2")) {
+        servers.start(id, List.of(0L, 1L), node -> node.bootstrap(servers.seeds()));
+      }
+      Steady.elect(List.of(servers.node("n1", 0)));
+      for (String command : List.of(
+          "member priority n1 1",
+          "transfer n1",
+          "member demote n2",
+          "member promote n2",
+          "snapshot n1",
+          "version 1",
+          "member remove n2")) {
+        Run run = servers.run(command.split(" "));
+        assertThat(run.err()).as(command).containsOnlyOnce("leaves out group 1");
+        assertThat(run.code()).as("%s: %s", command, run).isZero();
+      }
+      assertThat(servers.run("snapshot", "n1").err()).doesNotContain(ALL);
+      assertThat(servers.run("snapshot", "n1", "--group", "0").err()).isEmpty();
+      assertThat(servers.run("version").err()).isEmpty();
+    }
+  }
 }

@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 
 /**
@@ -75,15 +74,9 @@ abstract class AllGroupsChange extends MemberChange {
     return MissingGroupReasons.of(overview);
   }
 
-  /** Returns what the servers say about all groups, or null if the command is for one group. */
-  @Nullable
-  Overview scope(RaftClient<Bytes, Bytes> client) {
-    return allGroups.isAsked() ? allGroups.among(client) : null;
-  }
-
   @Override
   public int run(RaftClient<Bytes, Bytes> client) throws InterruptedException {
-    Overview overview = scope(client);
+    Overview overview = allGroups.isAsked() ? allGroups.among(client) : null;
     return overview == null ? super.run(client) : changeAll(client, overview);
   }
 

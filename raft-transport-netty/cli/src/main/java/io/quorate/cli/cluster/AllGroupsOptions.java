@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.cli.cluster;
 
-import io.quorate.cli.console.GroupFormat;
 import io.quorate.cli.console.GroupResults;
 import io.quorate.concurrent.Waits;
 import io.quorate.model.Bytes;
@@ -9,7 +8,6 @@ import io.quorate.model.GroupId;
 import io.quorate.transport.netty.RaftClient;
 import io.quorate.transport.netty.overview.Overview;
 import io.quorate.transport.netty.tool.ToolClient;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -56,7 +54,7 @@ public final class AllGroupsOptions {
   public @Nullable Overview among(RaftClient<Bytes, Bytes> client) {
     if (!isAsked()) {
       if (!cluster().isGroupNamed()) {
-        warnOfOthers(Waits.join(ToolClient.of(client).overview(null)).known());
+        cluster().warnOfOthers(Waits.join(ToolClient.of(client).overview(null)).known());
       }
       return null;
     }
@@ -83,20 +81,9 @@ public final class AllGroupsOptions {
   /** Returns whether the command is for all of these groups. */
   public boolean appliesTo(Set<GroupId> groups) {
     if (!isAsked && !cluster().isGroupNamed()) {
-      warnOfOthers(groups);
+      cluster().warnOfOthers(groups);
     }
     return isAsked();
-  }
-
-  private void warnOfOthers(Set<GroupId> groups) {
-    List<GroupId> others =
-        groups.stream().filter(group -> !group.equals(GroupId.FIRST)).toList();
-    if (!others.isEmpty()) {
-      cluster()
-          .output
-          .warn("this command takes only group 0, and leaves out " + GroupFormat.describe(others)
-              + ". Add --all-groups, or --group N.");
-    }
   }
 
   /** Returns whether the operator has asked for all groups. */

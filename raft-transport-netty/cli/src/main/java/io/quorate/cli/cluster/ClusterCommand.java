@@ -5,6 +5,7 @@ import io.quorate.Codec;
 import io.quorate.RaftStatus;
 import io.quorate.ServerReport;
 import io.quorate.cli.console.ArgumentConverters;
+import io.quorate.cli.console.GroupFormat;
 import io.quorate.cli.console.Output;
 import io.quorate.cli.console.UsageException;
 import io.quorate.cli.status.ClusterStatus;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -165,6 +167,32 @@ public abstract class ClusterCommand implements Callable<Integer> {
       }
     }
     return Waits.join(reports);
+  }
+
+  /** Returns the {@link #reports}, and warns if a change would leave out groups by default. */
+  final List<ServerReport> reportsBeforeChange(RaftClient<Bytes, Bytes> client) {
+    if (isGroupNamed()) {
+      return reports(client);
+    }
+    // Both questions wait for a silent server at the same time, and only the reports may fail.
+    CompletableFuture<Set<GroupId>> groups = ToolClient.of(client)
+        .overview(null)
+        .<Set<GroupId>>thenApply(Overview::known)
+        .exceptionally(e -> Set.of());
+    List<ServerReport> reports = reports(client);
+    warnOfOthers(Waits.join(groups));
+    return reports;
+  }
+
+  final void warnOfOthers(Set<GroupId> groups) {
+    List<GroupId> others =
+        groups.stream().filter(other -> !other.equals(GroupId.FIRST)).toList();
+    if (!others.isEmpty()) {
+      output.warn("this command takes only group 0, and leaves out " + GroupFormat.describe(others)
+          + (spec.findOption("--all-groups") == null
+              ? ". Choose each group with --group N."
+              : ". Add --all-groups, or --group N."));
+    }
   }
 
   /** Returns whether the command shows itself that the given addresses disagree. */

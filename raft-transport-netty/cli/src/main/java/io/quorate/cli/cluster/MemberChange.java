@@ -2,6 +2,7 @@
 package io.quorate.cli.cluster;
 
 import io.quorate.RaftStatus;
+import io.quorate.cli.status.ClusterStatus;
 import io.quorate.concurrent.Waits;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
@@ -29,7 +30,7 @@ abstract class MemberChange extends ClusterCommand {
 
   @Override
   public int run(RaftClient<Bytes, Bytes> client) throws InterruptedException {
-    check(best(client));
+    check(ClusterStatus.best(reportsBeforeChange(client)));
     ClusterConfiguration members;
     CatchUpDisplay display = display(client, group());
     try (display) {

@@ -18,7 +18,6 @@ import io.quorate.transport.netty.RaftClient;
 import io.quorate.transport.netty.overview.Overview;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -173,12 +172,6 @@ public final class MemberCommand {
             + ". To keep the id, start the new machine with an empty directory");
       }
       return super.run(client);
-    }
-
-    @Override
-    @Nullable
-    Overview scope(RaftClient<Bytes, Bytes> client) {
-      return allGroups.among(client);
     }
 
     @Override

@@ -18,7 +18,7 @@ public final class SnapshotCommand extends ClusterCommand {
 
   @Override
   public int run(RaftClient<Bytes, Bytes> client) {
-    requireServer(reports(client), server);
+    requireServer(reportsBeforeChange(client), server);
     EntryId last = Waits.join(client.snapshot(server));
     output.print(
         Map.of("index", last.index(), "term", last.term()),

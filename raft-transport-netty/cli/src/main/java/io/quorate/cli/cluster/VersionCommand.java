@@ -3,6 +3,7 @@ package io.quorate.cli.cluster;
 
 import io.quorate.cli.console.Table;
 import io.quorate.cli.console.UsageException;
+import io.quorate.cli.status.ClusterStatus;
 import io.quorate.cli.status.CommandVersions;
 import io.quorate.concurrent.Waits;
 import io.quorate.model.Bytes;
@@ -33,7 +34,9 @@ public final class VersionCommand extends ClusterCommand {
     if (wanted != null && wanted == 0) {
       throw new UsageException("the versions begin with 1");
     }
-    ClusterConfiguration present = best(client).configuration();
+    ClusterConfiguration present = ClusterStatus.best(
+            wanted == null ? reports(client) : reportsBeforeChange(client))
+        .configuration();
     ClusterConfiguration members =
         wanted == null ? present : Waits.join(client.change(change -> change.version(wanted)));
     print(CommandVersions.of(members));
