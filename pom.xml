@@ -49,6 +49,8 @@
   </modules>
 
   <properties>
+    <!-- The name in the manifests, in the log and in the output of the CLI. -->
+    <quorate.release>preview 7</quorate.release>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
@@ -326,6 +328,9 @@
               <manifest>
                 <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
               </manifest>
+              <manifestEntries>
+                <Quorate-Release>${quorate.release}</Quorate-Release>
+              </manifestEntries>
             </archive>
           </configuration>
         </plugin>

@@ -9,6 +9,7 @@ import io.quorate.snapshot.FileSnapshotStore;
 import io.quorate.spi.LogStorage;
 import io.quorate.spi.SnapshotStore;
 import io.quorate.spi.Transport;
+import io.quorate.text.Release;
 import io.quorate.text.SafeLogger;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -47,6 +48,7 @@ final class ResourcesBuilder {
       close();
       throw new IllegalStateException("call transport, and either dataDirectory or storage");
     }
+    Release.logOnce();
     boolean isOwnStore = snapshots == null;
     try {
       if (dataDirectory != null) {

@@ -8,6 +8,7 @@ import io.quorate.client.GroupIdentity;
 import io.quorate.client.IdentityFields;
 import io.quorate.client.OverviewPage;
 import io.quorate.client.PendingChange;
+import io.quorate.client.ReleaseField;
 import io.quorate.core.api.ChangeProgress;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
@@ -90,7 +91,7 @@ final class GroupLister implements Workers.Handler<Runnable> {
         Map<GroupId, PendingChange> changes = new TreeMap<>();
         Bytes page = page(range, identities, changes).toBytes();
         answer = IdentityFields.listing(
-            identities, PendingChange.listing(changes, Responses.answer(page)));
+            identities, PendingChange.listing(changes, ReleaseField.addTo(Responses.answer(page))));
       } catch (Throwable e) {
         answer = ClientResponse.of(Outcome.TRY_AGAIN, Failures.describe(e));
       }

@@ -33,7 +33,7 @@ import picocli.CommandLine.ScopeType;
     name = "quorate",
     mixinStandardHelpOptions = true,
     scope = ScopeType.INHERIT,
-    version = "quorate 0.1",
+    versionProvider = ReleaseProvider.class,
     description = "Administers and repairs the clusters of any application that uses Quorate.",
     footer = {
       "",

@@ -34,6 +34,7 @@ class GapsTest {
         new TreeSet<>(),
         unanswered,
         List.of(unidentified),
+        new TreeMap<>(),
         new TreeMap<>());
   }
 

@@ -8,6 +8,7 @@ import io.quorate.RaftNode;
 import io.quorate.fixtures.Await;
 import io.quorate.fixtures.Steady;
 import io.quorate.model.NodeId;
+import io.quorate.text.Release;
 import io.quorate.transport.netty.NettyTransport;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -107,5 +108,17 @@ class StatusCommandTest {
         .contains("quorate status --help")
         .hasLineCount(2);
     assertThat(run.code()).isEqualTo(2);
+  }
+
+  @Test
+  void namesTheRelease(@TempDir Path directory) throws IOException {
+    assertThat(Release.NAME).matches("[a-z0-9. ]*\\d");
+    assertThat(Run.of("--version").out().strip()).isEqualTo("quorate 0.1 (" + Release.NAME + ")");
+    try (TestServers servers = TestServers.start(directory)) {
+      assertThat(servers.run("status").out())
+          .contains("Release: " + Release.NAME + " on n1, n2, n3");
+      assertThat(servers.run("status", "--json").out())
+          .contains("\"releases\":{\"n1\":\"" + Release.NAME);
+    }
   }
 }

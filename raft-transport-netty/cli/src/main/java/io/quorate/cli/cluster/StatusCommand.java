@@ -12,6 +12,7 @@ import io.quorate.concurrent.Waits;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
+import io.quorate.text.Printable;
 import io.quorate.transport.netty.RaftClient;
 import io.quorate.transport.netty.overview.ListedIdentities;
 import io.quorate.transport.netty.overview.Overview;
@@ -22,9 +23,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -158,6 +161,8 @@ public final class StatusCommand extends ClusterCommand {
             .toList());
     lines.addAll(rows, verdict.aboutUnfit());
     lines.add(rows, sentence);
+    map.put("releases", overview.releases());
+    lines.add(rows, aboutReleases(overview));
     GroupId first = overview.groups().firstKey();
     if (identities.of(first) != null) {
       lines.add(rows, "Identity of group " + first.value() + ": " + identities.of(first));
@@ -172,6 +177,19 @@ public final class StatusCommand extends ClusterCommand {
     }
     print(map, String.join(System.lineSeparator(), lines));
     return disagreement == null;
+  }
+
+  private static String aboutReleases(Overview overview) {
+    Map<String, String> servers = new TreeMap<>();
+    for (NodeId server : overview.addresses().keySet()) {
+      servers.merge(
+          overview.releases().getOrDefault(server, "preview 6 or earlier"),
+          server.toString(),
+          (first, next) -> first + ", " + next);
+    }
+    return servers.entrySet().stream()
+        .map(release -> Printable.of(release.getKey()) + " on " + release.getValue())
+        .collect(Collectors.joining("; ", "Release: ", ""));
   }
 
   /** Warns of the members that have answered only through others, and adds them to the data. */

@@ -110,6 +110,7 @@ class ServiceSummaryTest {
             new TreeSet<>(),
             List.of(),
             List.of(),
+            new TreeMap<>(),
             new TreeMap<>()),
         now,
         now);

@@ -279,6 +279,7 @@ class HeadlineTest {
         new TreeSet<>(),
         List.of(),
         List.of(),
+        new TreeMap<>(),
         new TreeMap<>());
   }
 

@@ -69,6 +69,7 @@ class LockListsTest {
         new TreeSet<>(),
         List.of(),
         List.of(),
+        new TreeMap<>(),
         new TreeMap<>());
     return Json.of(lists.of(overview, List.of(), null));
   }

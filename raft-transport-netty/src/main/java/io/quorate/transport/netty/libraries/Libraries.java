@@ -11,6 +11,7 @@ import static io.quorate.transport.netty.libraries.JarVersions.TRANSPORT;
 import static io.quorate.transport.netty.libraries.JarVersions.UNIX;
 
 import com.google.protobuf.DiscardUnknownFieldsParser;
+import io.quorate.text.Release;
 import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.proto.Hello;
 import io.quorate.transport.netty.proto.Introduction;
@@ -51,6 +52,7 @@ public final class Libraries {
    *     found and those that are supported
    */
   public <T> T start(boolean usesTls, ClassLoaderLeakGuard.Start<T> start) throws IOException {
+    Release.logOnce();
     List<String> jars = usedJars(usesTls);
     checkNetty(jars);
     checkProtobuf();

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param unidentified given addresses of older servers that run none of those groups and are in no
  *     configuration, so that their ids are unknown
  * @param changes membership changes that leaders carry out
+ * @param releases release of each server that has named it
  */
 public record Overview(
     SortedMap<GroupId, List<ServerReport>> groups,
@@ -37,7 +38,8 @@ public record Overview(
     SortedSet<NodeId> older,
     List<Unanswered> unanswered,
     List<NodeAddress> unidentified,
-    SortedMap<GroupId, PendingChange> changes) {
+    SortedMap<GroupId, PendingChange> changes,
+    SortedMap<NodeId, String> releases) {
 
   /**
    * A given address without an answer.
@@ -52,9 +54,10 @@ public record Overview(
       SortedMap<NodeId, NodeAddress> addresses,
       SortedMap<NodeId, String> silent,
       SortedMap<GroupId, NodeId> stored,
-      SortedMap<GroupId, PendingChange> changes) {
+      SortedMap<GroupId, PendingChange> changes,
+      SortedMap<NodeId, String> releases) {
     return new Overview(
-        groups, addresses, silent, stored, older, unanswered, unidentified, changes);
+        groups, addresses, silent, stored, older, unanswered, unidentified, changes, releases);
   }
 
   /** Returns the groups that an answering server runs or stores. */

@@ -8,6 +8,7 @@ import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.OverviewPage;
 import io.quorate.client.PendingChange;
+import io.quorate.client.ReleaseField;
 import io.quorate.client.StatusFormat;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.GroupId;
@@ -94,6 +95,7 @@ public final class OverviewRound {
   private final Map<GroupId, Map<NodeId, ServerReport>> reports = new HashMap<>();
   private final SortedMap<GroupId, NodeId> stored = new TreeMap<>();
   private final SortedMap<GroupId, PendingChange> changes = new TreeMap<>();
+  private final SortedMap<NodeId, String> releases = new TreeMap<>();
 
   /** The one member whose groups this round fetches through another server, or null. */
   private final @Nullable NodeId relayed;
@@ -157,7 +159,9 @@ public final class OverviewRound {
       if (response.outcome() == Outcome.DONE) {
         PendingChange.listedIn(response)
             .forEach((group, change) -> changes.merge(group, change, PendingChange::orLater));
-        onPage(visit, from, OverviewPage.fromBytes(response.content()));
+        OverviewPage page = OverviewPage.fromBytes(response.content());
+        ReleaseField.of(response).ifPresent(name -> releases.put(page.server(), name));
+        onPage(visit, from, page);
       } else if (response.outcome() == Outcome.REFUSED && relayed == null) {
         visit.isOlder = true;
         visit.toAsk.add(first());
@@ -307,7 +311,7 @@ public final class OverviewRound {
     reports.forEach((group, all) -> groups.put(group, List.copyOf(all.values())));
     stored.keySet().removeIf(reports::containsKey);
     return new Overview(
-        groups, addresses, silent, stored, older, unanswered(), unidentified(), changes);
+        groups, addresses, silent, stored, older, unanswered(), unidentified(), changes, releases);
   }
 
   private List<NodeAddress> unidentified() {

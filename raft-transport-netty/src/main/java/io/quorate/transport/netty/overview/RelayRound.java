@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +42,7 @@ public final class RelayRound {
   private final SortedMap<NodeId, String> silent;
   private final SortedMap<GroupId, NodeId> stored;
   private final SortedMap<GroupId, PendingChange> changes;
+  private final SortedMap<NodeId, String> releases;
   private final SortedMap<NodeId, NodeId> relays = new TreeMap<>();
 
   private RelayRound(OverviewRound.Servers servers, Overview direct, @Nullable GroupId only) {
@@ -51,6 +53,7 @@ public final class RelayRound {
     this.silent = new TreeMap<>(direct.silent());
     this.stored = new TreeMap<>(direct.stored());
     this.changes = new TreeMap<>(direct.changes());
+    this.releases = new TreeMap<>(direct.releases());
     direct.groups().forEach(this::addReports);
   }
 
@@ -99,6 +102,7 @@ public final class RelayRound {
         return fetch(member, candidates);
       }
       relays.put(member, relay);
+      releases.putAll(fetched.releases());
       addresses.put(member, addressOf(member, fetched, address));
       fetched.groups().forEach(this::addReports);
       fetched.stored().keySet().forEach(group -> stored.putIfAbsent(group, member));
@@ -116,9 +120,11 @@ public final class RelayRound {
   }
 
   /** Returns the member's configured address, or that of the relay if it has no valid one. */
-  private static NodeAddress addressOf(NodeId member, Overview fetched, NodeAddress ofRelay) {
+  private NodeAddress addressOf(NodeId member, Overview fetched, NodeAddress ofRelay) {
     try {
-      return fetched.groups().values().stream()
+      // A wiped member has no configuration of its own.
+      return Stream.of(fetched, direct)
+          .flatMap(overview -> overview.groups().values().stream())
           .flatMap(List::stream)
           .map(report -> report.status().configuration().member(member).address())
           .filter(configured -> !configured.isEmpty())
@@ -134,6 +140,6 @@ public final class RelayRound {
     silent.keySet().removeAll(relays.keySet());
     stored.keySet().removeAll(groups.keySet());
     servers.beforeResult();
-    return new Result(direct.with(groups, addresses, silent, stored, changes), relays);
+    return new Result(direct.with(groups, addresses, silent, stored, changes, releases), relays);
   }
 }
