@@ -875,6 +875,8 @@
         </property>
       </activation>
       <modules>
+        <module>raft-core/micrometer</module>
+        <module>raft-core/structures</module>
         <module>raft-transport-netty/cli</module>
       </modules>
     </profile>
