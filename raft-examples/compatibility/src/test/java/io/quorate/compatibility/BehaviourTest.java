@@ -10,23 +10,28 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.platform.launcher.Launcher;
 
 /**
- * The {@link PublicTests} of the last release pass on today's jars, as that release has compiled
- * them.
+ * The {@link PublicTests} of the last two releases pass on today's jars, as each release has
+ * compiled them.
  *
  * <p>The system property {@code quorate.modules} limits the run to some artifacts, and
- * {@code quorate.checkout} names a directory that {@code .ci/build-release-tests} has filled.
+ * {@code quorate.checkout} names a directory in which {@code .ci/build-release-tests} has filled a
+ * folder for each release.
  */
 @Tag("behaviour")
 @Tag("thorough")
@@ -42,19 +47,20 @@ class BehaviourTest {
   @TempDir
   static Path scratch;
 
-  private static ReleaseCheckout release;
-  private static Set<String> api;
+  private static final Map<ReleaseRow, ReleaseCheckout> CHECKOUTS = new LinkedHashMap<>();
   private static Jars launcher;
 
   @BeforeAll
   static void build() throws Exception {
     String finished = System.getProperty("quorate.checkout");
-    Path root = finished == null ? scratch.resolve("release") : Path.of(finished);
-    if (finished == null) {
-      Jars.runBuild(".ci/build-release-tests", ReleaseRow.last().commit(), root.toString());
+    List<ReleaseRow> all = ReleaseRow.all();
+    for (ReleaseRow row : all.subList(all.size() - 2, all.size())) {
+      Path root = (finished == null ? scratch : Path.of(finished)).resolve(row.name());
+      if (finished == null) {
+        Jars.runBuild(".ci/build-release-tests", row.commit(), root.toString());
+      }
+      CHECKOUTS.put(row, new ReleaseCheckout(root));
     }
-    release = new ReleaseCheckout(root);
-    api = release.api();
     launcher = new Jars(
         "launcher",
         List.of(
@@ -62,23 +68,25 @@ class BehaviourTest {
             ReleaseCheckout.placeOf(Launcher.class)));
   }
 
-  static List<String> modules() {
+  static Stream<Arguments> modules() {
     String all = String.join(",", ApiTest.MODULES.keySet());
-    return List.of(System.getProperty("quorate.modules", all).split(",", -1));
+    return Stream.of(System.getProperty("quorate.modules", all).split(",", -1))
+        .flatMap(module -> CHECKOUTS.keySet().stream().map(row -> Arguments.of(module, row)));
   }
 
   @Execution(ExecutionMode.CONCURRENT)
   @ParameterizedTest
   @MethodSource("modules")
-  void testsOfTheLastReleasePass(String module) throws Exception {
-    WrongExpectations wrong = WrongExpectations.read();
+  void testsOfAReleasePass(String module, ReleaseRow row) throws Exception {
+    ReleaseCheckout release = CHECKOUTS.get(row);
+    WrongExpectations wrong = WrongExpectations.read(row);
     Set<String> selected =
-        new PublicTests(release.tests(module), release.classPath(module), api).select();
+        new PublicTests(release.tests(module), release.classPath(module), release.api()).select();
     assertThat(selected).as("the tests of %s that use only the API", module).isNotEmpty();
-    Path list = Files.write(report(module, "selected"), selected);
-    Path passed = report(module, "passed");
-    Path failed = report(module, "failed");
-    Path log = report(module, "log");
+    Path list = Files.write(report(row, module, "selected"), selected);
+    Path passed = report(row, module, "passed");
+    Path failed = report(row, module, "failed");
+    Path log = report(row, module, "log");
 
     ProcessBuilder jvm = Jvm.with(
             "-ea",
@@ -102,15 +110,16 @@ class BehaviourTest {
 
     Files.readAllLines(passed).forEach(selected::remove);
     Files.readAllLines(failed).forEach(selected::remove);
-    Files.write(report(module, "skipped"), selected);
+    Files.write(report(row, module, "skipped"), selected);
     assertThat(wrong.problems(module, Files.readAllLines(passed), Files.readAllLines(failed)))
         .as("see %s and docs/contribute/compatibility.md", log)
         .isEmpty();
   }
 
   /** Returns the place for a new file among the reports that CI keeps. */
-  private static Path report(String module, String kind) throws IOException {
-    Path directory = Files.createDirectories(Path.of("target/surefire-reports/behaviour"));
+  private static Path report(ReleaseRow row, String module, String kind) throws IOException {
+    Path directory =
+        Files.createDirectories(Path.of("target/surefire-reports/behaviour", row.name()));
     Path file = directory.resolve(module + "." + kind).toAbsolutePath();
     Files.deleteIfExists(file);
     return file;

@@ -12,19 +12,29 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The log of 100 busy groups, after truncations, deleted groups and a kill during a merge. */
 class BusyLogRollbackTest {
+  @Tag("nightly")
   @ParameterizedTest
   @ValueSource(strings = {"preview-4", "preview-5"})
-  @DisplayName("a release reads, continues and cleans today's log, and today's code opens it again")
-  void rollsBackAndForth(String name, @TempDir(cleanup = ON_SUCCESS) Path directory)
+  void rollsBackToAnEarlierRelease(String name, @TempDir(cleanup = ON_SUCCESS) Path directory)
       throws Exception {
-    Jars release = Jars.of(ReleaseRow.named(name));
+    rollsBackAndForth(ReleaseRow.named(name), directory);
+  }
+
+  @ParameterizedTest
+  @MethodSource("io.quorate.compatibility.ReleaseRow#recent")
+  @DisplayName("a release reads, continues and cleans today's log, and today's code opens it again")
+  void rollsBackAndForth(ReleaseRow row, @TempDir(cleanup = ON_SUCCESS) Path directory)
+      throws Exception {
+    Jars release = Jars.of(row);
     Path classes = release.compile(BusyLog.class, directory.resolve("classes"));
     Jars today = Jars.today().with(classes);
 
@@ -40,6 +50,7 @@ class BusyLogRollbackTest {
   }
 
   @Test
+  @Tag("nightly")
   @DisplayName("preview 4 reads less than a segment in one call when it moves today's quiet groups")
   void movesQuietGroups(@TempDir(cleanup = ON_SUCCESS) Path directory) throws Exception {
     Jars release = Jars.of(ReleaseRow.named("preview-4"));

@@ -8,10 +8,12 @@ import io.quorate.compatibility.office.CapturingServer;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A server crashes while it has the files of a capture instead of a copy. */
+@Tag("nightly")
 class KeptCaptureRollbackTest {
   @TempDir
   Path directory;

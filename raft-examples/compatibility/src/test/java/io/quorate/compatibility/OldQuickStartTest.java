@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The code in the README of the first release works with today's jars, and keeps its data. */
+@Tag("nightly")
 class OldQuickStartTest {
   private static final String FIRST_RELEASE = "preview-1";
   private static final int COMMANDS = 20;
@@ -51,7 +52,6 @@ class OldQuickStartTest {
   }
 
   @Test
-  @Tag("nightly")
   @DisplayName("the quick start compiles unchanged, and continues with the data that it wrote")
   void continues() throws Exception {
     String source = codeBlocks().get(0);

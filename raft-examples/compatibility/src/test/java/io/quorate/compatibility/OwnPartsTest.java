@@ -8,11 +8,13 @@ import io.quorate.compatibility.parts.OwnCluster;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Today's code gives a user's transport and log storage only what preview 2 gave them. */
+@Tag("nightly")
 class OwnPartsTest {
   @ParameterizedTest
   @ValueSource(strings = {"RaftNode", "RaftServer"})

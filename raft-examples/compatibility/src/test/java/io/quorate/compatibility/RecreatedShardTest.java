@@ -9,11 +9,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The client in a program of preview 4 follows its group, however long the JVM caches names. */
+@Tag("nightly")
 class RecreatedShardTest {
   @ParameterizedTest(name = "{1} of {2} servers at {0}")
   @CsvSource({"shop.test, 1, 1", "127.0.0.1, 3, 6"})

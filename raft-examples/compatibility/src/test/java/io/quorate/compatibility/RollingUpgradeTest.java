@@ -10,6 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.io.CleanupMode.ON_SUCCESS;
 
 import io.quorate.compatibility.Writes.Write;
+import io.quorate.compatibility.discovery.DiscoveryClient;
+import io.quorate.compatibility.discovery.DiscoveryServer;
 import io.quorate.compatibility.ledger.LedgerClient;
 import io.quorate.compatibility.ledger.LedgerServer;
 import io.quorate.compatibility.office.OfficeClient;
@@ -42,8 +44,8 @@ class RollingUpgradeTest {
   private FurtherGroups further = FurtherGroups.NONE;
   private String step = "";
 
-  static List<ReleaseRow> withVersion3() throws IOException {
-    return ReleaseRow.since("preview-5");
+  static List<ReleaseRow> withRegistrations() throws IOException {
+    return ReleaseRow.since("preview-6");
   }
 
   @Tag("nightly")
@@ -85,15 +87,31 @@ class RollingUpgradeTest {
     }
   }
 
-  @ParameterizedTest
-  @MethodSource("withVersion3")
-  @DisplayName("servers of a later release also keep ephemeral entries")
-  void upgradeWithRegistry(ReleaseRow row) throws Exception {
-    Jars release = Jars.of(row);
+  @Test
+  @Tag("nightly")
+  @DisplayName("servers of preview 5 also keep ephemeral entries")
+  void upgradeWithRegistry() throws Exception {
+    Jars release = Jars.of(ReleaseRow.named("preview-5"));
     Path classes = compileOffice(release);
     release.with(classes).compile(ReceptionServer.class, classes);
     release.with(classes).compile(RegistryServer.class, classes);
     try (var cluster = new MixedCluster(directory, 2, RegistryServer.class, RegistryClient.class)) {
+      further = new OfficeWithRegistry(cluster);
+      upgradeFrom(release, classes, cluster);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("withRegistrations")
+  @DisplayName("servers of a later release also keep registrations")
+  void upgradeWithDiscovery(ReleaseRow row) throws Exception {
+    Jars release = Jars.of(row);
+    Path classes = compileOffice(release);
+    release.with(classes).compile(ReceptionServer.class, classes);
+    release.with(classes).compile(RegistryServer.class, classes);
+    release.with(classes).compile(DiscoveryServer.class, classes);
+    try (var cluster =
+        new MixedCluster(directory, 2, DiscoveryServer.class, DiscoveryClient.class)) {
       further = new OfficeWithRegistry(cluster);
       upgradeFrom(release, classes, cluster);
     }

@@ -7,11 +7,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * The tests of the last release that today's code must fail, because they expect a wrong result.
- */
+/** The tests of a release that today's code must fail, because they expect a wrong result. */
 final class WrongExpectations {
-  private static final Path FILE = Path.of("src/test/resources/wrong-expectations.txt");
+  private static final Path DIRECTORY = Path.of("src/test/resources/wrong-expectations");
 
   private record Entry(String module, String test) {}
 
@@ -25,14 +23,15 @@ final class WrongExpectations {
       String[] words = line.strip().split("\\s+", 3);
       if (words.length < 3 || !ApiTest.MODULES.containsKey(words[0])) {
         throw new IllegalArgumentException(
-            FILE + " needs an artifact, a test and a reason: " + line);
+            "a line in " + DIRECTORY + " needs an artifact, a test and a reason: " + line);
       }
       entries.add(new Entry(words[0], words[1]));
     }
   }
 
-  static WrongExpectations read() throws IOException {
-    return new WrongExpectations(Files.readAllLines(FILE));
+  static WrongExpectations read(ReleaseRow release) throws IOException {
+    Path file = DIRECTORY.resolve(release + ".txt");
+    return new WrongExpectations(Files.exists(file) ? Files.readAllLines(file) : List.of());
   }
 
   /** Returns why these results of a module's tests fail the guard. */
@@ -46,7 +45,7 @@ final class WrongExpectations {
         .forEach(test -> problems.add(test + " fails"));
     entries.stream()
         .filter(entry -> entry.module.equals(module) && !failed.contains(entry.test))
-        .forEach(entry -> problems.add(entry.test + " does not fail: remove it from " + FILE));
+        .forEach(entry -> problems.add(entry.test + " does not fail: remove it from " + DIRECTORY));
     return problems;
   }
 }

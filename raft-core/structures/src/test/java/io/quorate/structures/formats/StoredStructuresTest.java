@@ -49,6 +49,24 @@ class StoredStructuresTest {
         .toList();
   }
 
+  static List<Path> withRegistrations() throws IOException {
+    return ofVersion3().stream()
+        .filter(file -> !file.getParent().endsWith("preview-5"))
+        .toList();
+  }
+
+  @ParameterizedTest
+  @MethodSource("withRegistrations")
+  @DisplayName("a stored registration has the name by which today's servers recognize one")
+  void restoresARegistration(Path file) throws IOException {
+    StructuresMachine state = restore(snapshots(Files.readAllLines(file)).get(5)).machine;
+    assertThat(state
+            .answer(new Question.Holder(Version2FormatsWriter.REGISTRATION))
+            .number())
+        .isPositive();
+    assertThat(state.answer(new Question.Keys("registry", "", 10)).texts()).containsExactly("a");
+  }
+
   @ParameterizedTest
   @MethodSource("transcripts")
   @DisplayName("the stored commands give the same results, digests and deadlines")

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Test;
  */
 class Version2FormatsWriter {
   static final LockName LOCK = new LockName(false, "invoices");
+  static final LockName REGISTRATION = LockName.ofRegistration(6, 1);
   static final ClaimId HOLDER = new ClaimId(-7, 1);
   static final ClaimId WAITER = new ClaimId(Long.MAX_VALUE, 2);
   static final ClaimId HANDLE = new ClaimId(3, 300);
@@ -75,6 +76,7 @@ class Version2FormatsWriter {
     snapshot();
     expireInSteps();
     useVersion3();
+    register();
     followChanges();
     Files.write(Transcript.OF_VERSION_2.draft(), lines);
   }
@@ -172,6 +174,22 @@ class Version2FormatsWriter {
     assertThat(read(new Question.Size(Transcript.CACHE)).number()).isEqualTo(24);
     apply(Status.YES, new Expire(List.of(new Expiry(new ClaimId(0, 0), 0, 0))));
     assertThat(read(new Question.Size(Transcript.CACHE)).number()).isZero();
+  }
+
+  /** Takes a snapshot with a registered entry, and then lets its lease expire. */
+  private void register() throws IOException {
+    ClaimId id = new ClaimId(6, 1);
+    long owner =
+        apply(Status.YES, new Acquire(id, REGISTRATION, 15_000, false, "")).number();
+    var step = new Command.Step("a", Condition.ABSENT, true, Bytes.utf8("alpha:80"));
+    apply(
+        Status.YES,
+        new Command.Owned(owner, new Command.WriteAll("registry", List.of(step), 0, 0)));
+    apply(Status.YES, renew(id, owner, 15_000));
+    snapshot();
+    assertThat(read(new Question.Size("registry")).number()).isOne();
+    apply(Status.YES, new Expire(List.of(new Expiry(id, 2, 0))));
+    assertThat(read(new Question.Size("registry")).number()).isZero();
   }
 
   /** No snapshot may follow, because a server forgets the changes when it restores one. */

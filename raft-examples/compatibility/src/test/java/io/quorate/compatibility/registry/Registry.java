@@ -9,12 +9,12 @@ import io.quorate.structures.Structures;
 import java.util.List;
 
 /** A {@link Reception} whose process can register itself with two ephemeral entries. */
-final class Registry implements Operations {
+public final class Registry implements Operations {
   private final Structures structures;
   private final Reception reception;
   private final ReplicatedMap<String> services;
 
-  Registry(Structures structures) {
+  public Registry(Structures structures) {
     this.structures = structures;
     reception = new Reception(structures);
     services = structures.map("services");

@@ -45,6 +45,7 @@ class OverviewRoundTest {
   /** Number of requests after which a server falls silent. */
   private final Map<String, Integer> limits = new HashMap<>();
 
+  private final Set<String> wiped = new HashSet<>();
   private int mostOpen;
 
   private Overview run(@Nullable GroupId only, String... given) {
@@ -101,7 +102,7 @@ class OverviewRoundTest {
             1,
             1,
             1,
-            MEMBERS,
+            wiped.contains(host) ? ClusterConfiguration.EMPTY : MEMBERS,
             0,
             0,
             false,
@@ -228,5 +229,12 @@ class OverviewRoundTest {
     assertThat(requests).isEqualTo(Map.of("a", 1));
     assertThat(result.overview().groups()).containsOnlyKeys(only);
     assertThat(result.overview().groups().get(only)).hasSize(3);
+  }
+
+  @Test
+  void aWipedMemberHasTheAddressThatTheOthersKnow() {
+    wiped.add("c");
+    RelayRound.Result result = finish(RelayRound.start(this::ask, withoutC(null), null));
+    assertThat(result.overview().addresses()).containsEntry(NodeId.of("c"), NodeAddress.of("c:1"));
   }
 }
