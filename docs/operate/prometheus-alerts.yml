@@ -80,6 +80,11 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations: {summary: "{{ $labels.job }}, {{ $labels.node }}: commands do not commit in time"}
+      - alert: QuorateDegraded
+        expr: raft_findings{kind="degraded"} > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.job }}, {{ $labels.node }}: many requests time out, or the process is often paused"}
       - alert: QuorateNotServing
         expr: raft_findings{kind="not-serving"} > 0
         for: 1m

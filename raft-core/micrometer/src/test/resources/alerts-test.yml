@@ -22,6 +22,7 @@ tests:
       - {series: 'raft_findings{job="backlog", kind="backlog"}', values: 1x20}
       - {series: 'raft_findings{job="no-commit", kind="no-commit"}', values: 1x20}
       - {series: 'raft_findings{job="not-serving", kind="not-serving"}', values: 1x20}
+      - {series: 'raft_findings{job="degraded", kind="degraded"}', values: 1x20}
       - {series: 'raft_findings{job="leader-service", kind="leader-service"}', values: 1x20}
       - {series: 'raft_findings{job="snapshot-failed", kind="snapshot-failed"}', values: 1x20}
       - {series: 'raft_findings{job="undecided-command", kind="undecided-command"}', values: 1x20}
@@ -57,6 +58,7 @@ tests:
           - {labels: '{job="backlog", alertname="QuorateBacklog"}', value: 1}
           - {labels: '{job="no-commit", alertname="QuorateNoCommit"}', value: 1}
           - {labels: '{job="not-serving", alertname="QuorateNotServing"}', value: 1}
+          - {labels: '{job="degraded", alertname="QuorateDegraded"}', value: 1}
           - {labels: '{job="leader-service", alertname="QuorateLeaderService"}', value: 1}
           - {labels: '{job="snapshot-failed", alertname="QuorateSnapshotFailed"}', value: 1}
           - {labels: '{job="undecided-command", alertname="QuorateUndecidedCommand"}', value: 1}
