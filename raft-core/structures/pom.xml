@@ -32,11 +32,17 @@
       <artifactId>raft-testing</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Only the recipe of the manual uses it. -->
+    <!-- Only the recipes of the manual use these two. -->
     <dependency>
       <groupId>net.javacrumbs.shedlock</groupId>
       <artifactId>shedlock-core</artifactId>
       <version>${shedlock.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.projectreactor</groupId>
+      <artifactId>reactor-core</artifactId>
+      <version>3.7.19</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -94,14 +94,30 @@ public final class LockHandle implements AutoCloseable {
   /**
    * Releases the lock, unless a method of this handle has been called to do so.
    *
+   * <p>A thread that completes the futures of Quorate must not block. There this method works like
+   * {@link #releaseAsync}: it returns at once, and only logs a loss or a failure that the release
+   * reveals.
+   *
    * @throws LockOwnershipLostException if the cluster had ended the lease, another caller has
    *     released the lock, or the {@link Structures} are closed
    */
   @Override
   public void close() {
-    if (!isReleased && (session.isClosed() || !release())) {
-      throw new LockOwnershipLostException(
-          Printable.line(handle.lease.lock + " with the token " + getFence() + " was lost"));
+    if (isReleased) {
+      return;
+    }
+    if (session.isClosed()) {
+      throw lost();
+    }
+    if (session.isLibraryThread()) {
+      CompletableFuture<?> unused = send(0).whenComplete((wasHeld, failure) -> {
+        if (failure != null || !wasHeld) {
+          session.warn(
+              "The release of " + this + " is not confirmed", failure == null ? lost() : failure);
+        }
+      });
+    } else if (!release()) {
+      throw lost();
     }
   }
 
@@ -114,6 +130,11 @@ public final class LockHandle implements AutoCloseable {
   private CompletableFuture<Boolean> send(long delayMillis) {
     isReleased = true;
     return session.handles().release(handle, delayMillis);
+  }
+
+  private LockOwnershipLostException lost() {
+    return new LockOwnershipLostException(
+        Printable.line(handle.lease.lock + " with the token " + getFence() + " was lost"));
   }
 
   private String name() {

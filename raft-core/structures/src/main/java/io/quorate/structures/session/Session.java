@@ -292,7 +292,7 @@ public final class Session {
     }
   }
 
-  boolean isLibraryThread() {
+  public boolean isLibraryThread() {
     return probe instanceof RequestFuture<?> request && request.isOnLibraryThread();
   }
 
