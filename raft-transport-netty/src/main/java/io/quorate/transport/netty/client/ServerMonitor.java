@@ -41,6 +41,9 @@ final class ServerMonitor {
   /** The same for a silent server that still leads, and that perhaps only this client misses. */
   private static final int ROUNDS_OF_LEADER = 16;
 
+  /** Longest time for which the connections stay for the next late request. */
+  private static final long MAX_KEEP_NANOS = TimeUnit.MINUTES.toNanos(1);
+
   /** What the client has found out about a server since its requests are late. */
   private static final class Suspect {
     long roundAt;
@@ -65,6 +68,8 @@ final class ServerMonitor {
   private int left;
 
   private long leftAt;
+
+  private long askedOthersAt = System.nanoTime() - MAX_KEEP_NANOS;
 
   ServerMonitor(RequestSender sender) {
     this.sender = sender;
@@ -105,7 +110,22 @@ final class ServerMonitor {
       });
     }
     if (suspect.isSilent || suspect.report != null) {
+      keepConnections(now);
       askAnother(server, suspect, now);
+    }
+  }
+
+  /**
+   * Keeps the connections for three times the pause since they were last needed. In a slow or
+   * distant cluster, each request is late, and would otherwise cost a handshake with each server.
+   * The rounds of a single fault follow each other closely, so its connections end soon after it.
+   */
+  private void keepConnections(long now) {
+    long pause = now - askedOthersAt;
+    askedOthersAt = now;
+    if (pause < MAX_KEEP_NANOS) {
+      long until = now + Math.min(3 * pause, MAX_KEEP_NANOS);
+      servers.all().forEach(server -> servers.link(server).keepUntil(until));
     }
   }
 
