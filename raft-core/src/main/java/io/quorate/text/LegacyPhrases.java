@@ -34,6 +34,9 @@ public final class LegacyPhrases {
   /** A part of the refusal to list the locks of another group. */
   public static final String NOT_STRUCTURES = "is not that of the structures";
 
+  /** What precedes "query" or "watch" in the refusal of a name that a node does not serve. */
+  public static final String UNKNOWN_NAME = "the servers have no ";
+
   /** A part of the refusal of a request that only later releases know. */
   public static final String UNKNOWN_REQUEST = "of request is unknown";
 

@@ -37,6 +37,7 @@ class LegacyPhrasesTest {
       Check its process, its disk and its network.
       Start the missing servers.
       At least\s
+      the servers have no\s
       """;
 
   @Test

@@ -10,6 +10,7 @@ import io.quorate.model.Bytes;
 import io.quorate.runtime.apply.ClientAccess;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.RequestFuture;
+import io.quorate.text.LegacyPhrases;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -68,8 +69,8 @@ record ClientQueries(ServedNode<?, ?> node, ClientAccess<?> rights, Workers work
   private static <T> T find(String kind, Map<String, T> known, Ask ask) {
     T found = known.get(ask.query());
     if (found == null) {
-      throw new IllegalArgumentException(
-          "the servers have no " + kind + " \"" + ask.query() + "\", but only " + known.keySet());
+      throw new IllegalArgumentException(LegacyPhrases.UNKNOWN_NAME + kind + " \"" + ask.query()
+          + "\", but only " + known.keySet());
     }
     return found;
   }

@@ -4,6 +4,9 @@ package io.quorate.structures;
 import static java.util.Objects.requireNonNull;
 
 import io.quorate.Applied;
+import io.quorate.ReadConsistency;
+import io.quorate.client.ClientRequest;
+import io.quorate.client.ExpectedMachine;
 import io.quorate.structures.request.Group;
 import io.quorate.structures.request.ThreadScheduler;
 import io.quorate.structures.session.Session;
@@ -34,13 +37,26 @@ public final class RemoteStructures {
   /** As many as a client has places for watches. */
   static final int MAX_LISTENERS = 2048;
 
+  private static final Question HARMLESS = new Question.CounterValue("-");
+
+  private static final ExpectedMachine<Result> RESULTS = new ExpectedMachine<>(
+      Formats.RESULTS,
+      new ClientRequest.Ask(
+          Formats.READ.name(), ReadConsistency.LOCAL, Formats.READ.question().encode(HARMLESS)),
+      "does not run the structures: give the client their group, such as .group(1)");
+
   private RemoteStructures() {}
 
   /**
    * Returns the structures of a cluster, with a lease of 15 s. Does not wait for a connection.
    *
+   * <p>The default is group 0, which suits structures on a node of their own. If the group runs
+   * another state machine, calls fail with an {@link IllegalArgumentException}, and that state
+   * machine gets no command.
+   *
    * @param clusterId name of the cluster
-   * @param client sets the servers, and the group, TLS and timeout if necessary
+   * @param client sets the servers and the group of the structures, and TLS and the timeout if
+   *     necessary
    */
   public static Structures connect(String clusterId, Consumer<RaftClient.Builder<?, ?>> client) {
     return connect(clusterId, Structures.DEFAULT_LEASE, client);
@@ -51,7 +67,7 @@ public final class RemoteStructures {
       String clusterId, Duration lease, Consumer<RaftClient.Builder<?, ?>> client) {
     Structures.requireLease(lease);
     RaftClient.Builder<Command, Result> builder =
-        RaftClient.builder(clusterId, Formats.COMMANDS, Formats.RESULTS);
+        RaftClient.builder(clusterId, Formats.COMMANDS, RESULTS);
     requireNonNull(client, "client").accept(builder);
     ThreadScheduler scheduler = new ThreadScheduler();
     try {
@@ -81,7 +97,7 @@ public final class RemoteStructures {
     /** Derives the future from a harmless read, which also opens the connection early. */
     @Override
     public CompletableFuture<?> neverCompleted() {
-      return read(new Question.CounterValue("-")).newIncompleteFuture();
+      return read(HARMLESS).newIncompleteFuture();
     }
 
     @Override

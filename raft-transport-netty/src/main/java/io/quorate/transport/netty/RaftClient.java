@@ -25,6 +25,7 @@ import io.quorate.client.ClientRequest.Ask;
 import io.quorate.client.ClientRequest.SpreadLeaders;
 import io.quorate.client.ClientRequest.TakeSnapshot;
 import io.quorate.client.ClientResponse;
+import io.quorate.client.ExpectedMachine;
 import io.quorate.client.GroupIdentity;
 import io.quorate.client.RequestFlag;
 import io.quorate.client.UrgentCommands;
@@ -286,7 +287,8 @@ public final class RaftClient<C, R> implements AutoCloseable {
    *     fails
    *     <ul>
    *       <li>with a {@link io.quorate.CompactedException} if log compaction has removed some of
-   *           these commands
+   *           these commands. The client first asks each other server once, unless its retries are
+   *           off, and the exception names the lowest index that one of them has
    *       <li>with an {@link io.quorate.UnavailableException} if no server has answered
    *       <li>with an {@link IllegalArgumentException} if the servers do not allow it
    *     </ul>
@@ -868,7 +870,13 @@ public final class RaftClient<C, R> implements AutoCloseable {
       try {
         NetworkSettings built = settings.build();
         TargetGroup destination = new TargetGroup(
-            servers, group, identity, keepsIdentity, followSmallerRestore, onlyGivenServers);
+            servers,
+            group,
+            identity,
+            keepsIdentity,
+            followSmallerRestore,
+            onlyGivenServers,
+            results instanceof ExpectedMachine<?> machine ? machine : null);
         RunningClient client = Libraries.PRESENT.start(
             built.usesTls(),
             () -> new RunningClient(

@@ -358,7 +358,7 @@ final class RequestSender {
           && guard.expected().canCall(server)) {
         routeFinder.onReached(server);
       }
-      end(response, null);
+      end(guard.machine().onResponse(request, response), null);
     }
 
     private void seekIdentity(GroupIdentity named, long now) {

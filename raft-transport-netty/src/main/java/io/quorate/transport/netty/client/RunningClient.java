@@ -145,7 +145,7 @@ public final class RunningClient {
 
   private RunningClient(RunningClient owner, GroupId group, List<NodeAddress> given) {
     this.owner = owner;
-    destination = new TargetGroup(given, group, null, true, false, true);
+    destination = new TargetGroup(given, group, null, true, false, true, null);
     identities = owner.identities;
     maxBytes = owner.maxBytes;
     tlsThreads = owner.tlsThreads;

@@ -6,6 +6,7 @@ import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ExpectedIdentity;
 import io.quorate.client.ExpectedIdentity.Origin;
+import io.quorate.client.ExpectedMachine;
 import io.quorate.client.FormerMembership;
 import io.quorate.client.GroupIdentity;
 import io.quorate.client.IdentityFields;
@@ -50,6 +51,7 @@ public final class IdentityGuard {
   private static final int MAX_LEFT = 16;
 
   private final ExpectedIdentity<NodeAddress> expected;
+  private final MachineGuard machine;
   private final List<NodeAddress> given;
   private final DnsCache cache = DnsCache.ofThisJvm();
   private final long cacheNanos;
@@ -80,13 +82,14 @@ public final class IdentityGuard {
   /** Why the last survey has found neither a leader nor an identity to adopt, or null. */
   private @Nullable String obstacle;
 
-  /** Creates the guard of a client that has no identity yet. */
-  public IdentityGuard(List<NodeAddress> given, GroupId group, LoopTimer timer) {
-    this(given, group, timer, DnsCache.ofThisJvm().nanos(given));
-  }
-
   /** Creates a guard for a DNS cache with this duration. */
-  public IdentityGuard(List<NodeAddress> given, GroupId group, LoopTimer timer, long cacheNanos) {
+  public IdentityGuard(
+      List<NodeAddress> given,
+      GroupId group,
+      LoopTimer timer,
+      long cacheNanos,
+      @Nullable ExpectedMachine<?> machine) {
+    this.machine = new MachineGuard(machine, group);
     this.cacheNanos = cacheNanos;
     this.expected = new ExpectedIdentity<>(given, DnsCache::isLoopback, cacheNanos);
     this.group = group;
@@ -97,6 +100,10 @@ public final class IdentityGuard {
 
   public ExpectedIdentity<NodeAddress> expected() {
     return expected;
+  }
+
+  public MachineGuard machine() {
+    return machine;
   }
 
   /** Returns how often the client has changed to another cluster. */
@@ -235,6 +242,7 @@ public final class IdentityGuard {
 
   private void onAdopted(GroupIdentity former) {
     adoptions++;
+    machine.onAdopted();
     strangers.clear();
     voters = List.of();
     left.add(former);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.route;
 
+import io.quorate.client.ExpectedMachine;
 import io.quorate.client.GroupIdentity;
 import io.quorate.model.GroupId;
 import io.quorate.transport.netty.NodeAddress;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param keepsIdentity whether the client never adopts another identity than the first
  * @param followsSmallerRestore whether a minority of the given addresses can name the next identity
  * @param isRestricted whether the client uses only the given addresses
+ * @param machine the only state machine that may get commands, or null for any
  */
 public record TargetGroup(
     List<NodeAddress> given,
@@ -24,7 +26,8 @@ public record TargetGroup(
     @Nullable GroupIdentity identity,
     boolean keepsIdentity,
     boolean followsSmallerRestore,
-    boolean isRestricted) {
+    boolean isRestricted,
+    @Nullable ExpectedMachine<?> machine) {
   public TargetGroup {
     given = List.copyOf(given);
   }
@@ -36,7 +39,8 @@ public record TargetGroup(
   }
 
   public IdentityGuard newGuard(LoopTimer timer) {
-    IdentityGuard guard = new IdentityGuard(given, group, timer);
+    IdentityGuard guard =
+        new IdentityGuard(given, group, timer, DnsCache.ofThisJvm().nanos(given), machine);
     if (identity != null) {
       guard.expected().demand(identity, group);
     } else if (keepsIdentity) {

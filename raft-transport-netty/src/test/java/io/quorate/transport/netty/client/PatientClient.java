@@ -40,7 +40,8 @@ final class PatientClient implements AutoCloseable {
   }
 
   PatientClient(List<NodeAddress> addresses, NetworkSettings settings, Duration dnsCache) {
-    IdentityGuard guard = new IdentityGuard(addresses, GroupId.FIRST, timer, dnsCache.toNanos());
+    IdentityGuard guard =
+        new IdentityGuard(addresses, GroupId.FIRST, timer, dnsCache.toNanos(), null);
     Dialer dialer =
         new Dialer(network, network.bootstrap(settings), settings, Runnable::run, TlsLayer.NONE);
     servers = new ClientServers(

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.route;
+
+import io.quorate.client.ClientRequest;
+import io.quorate.client.ClientResponse;
+import io.quorate.client.ClientResponse.Outcome;
+import io.quorate.client.ExpectedMachine;
+import io.quorate.model.GroupId;
+import io.quorate.text.LegacyPhrases;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The knowledge whether a client's group runs its {@link ExpectedMachine}. Both lanes share it, so
+ * that an urgent command never waits for a query under load. Confined to the event loop.
+ */
+public final class MachineGuard {
+  private final @Nullable ExpectedMachine<?> expected;
+  private final ClientResponse mismatch;
+
+  /** The client's present cluster has answered a query of the expected state machine. */
+  private boolean isConfirmed;
+
+  MachineGuard(@Nullable ExpectedMachine<?> expected, GroupId group) {
+    this.expected = expected;
+    String advice = expected == null ? "" : expected.advice();
+    this.mismatch = ClientResponse.of(Outcome.REFUSED, "group " + group.value() + " " + advice);
+  }
+
+  /** Returns the query that must succeed before the next session is used, or null. */
+  public ClientRequest.@Nullable Ask openProbe() {
+    return expected == null || isConfirmed ? null : expected.probe();
+  }
+
+  /** Learns from a response, and returns it with advice if it comes from another state machine. */
+  public ClientResponse onResponse(ClientRequest request, ClientResponse response) {
+    if (expected == null || !(request.action() instanceof ClientRequest.Ask)) {
+      return response;
+    }
+    isConfirmed |= response.outcome() == Outcome.DONE;
+    return response.outcome() == Outcome.REFUSED
+            && response.content().toUtf8().contains(LegacyPhrases.UNKNOWN_NAME)
+        ? mismatch
+        : response;
+  }
+
+  /** Returns whether a result of {@link #onResponse} comes from another state machine. */
+  public boolean isMismatch(ClientResponse response) {
+    return response.content().equals(mismatch.content());
+  }
+
+  void onAdopted() {
+    isConfirmed = false;
+  }
+}
