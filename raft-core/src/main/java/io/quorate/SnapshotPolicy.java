@@ -4,6 +4,7 @@ package io.quorate;
 import io.quorate.model.NodeId;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +30,10 @@ public final class SnapshotPolicy {
    */
   public static final SnapshotPolicy DEFAULT = builder().build();
 
-  /** Snapshots only when {@link RaftNode#snapshot} is called. */
+  /**
+   * No periodic snapshots: the log grows until you call {@link RaftNode#snapshot}. To keep the
+   * whole log of a {@link DurableStateMachine}, also see {@link Builder#joinBySnapshot}.
+   */
   public static final SnapshotPolicy ON_DEMAND =
       builder().everyEntries(0).everyBytes(0).build();
 
@@ -142,6 +146,11 @@ public final class SnapshotPolicy {
     return values.designated;
   }
 
+  /** Returns the choice of {@link Builder#joinBySnapshot}, or nothing if the default applies. */
+  public Optional<Boolean> joinBySnapshot() {
+    return Optional.ofNullable(values.joinBySnapshot);
+  }
+
   /**
    * Returns the largest number of bytes of entries before a snapshot that stay in the log: a tenth
    * of {@link #everyBytes}, or of its default if that has no limit.
@@ -217,6 +226,7 @@ public final class SnapshotPolicy {
         + ", chunkBytes=" + values.chunkBytes
         + ", maxBytesPerSecond=" + values.maxBytesPerSecond
         + ", designated=" + values.designated
+        + ", joinBySnapshot=" + joinBySnapshot().orElse(true)
         + "]";
   }
 
@@ -236,6 +246,7 @@ public final class SnapshotPolicy {
     private List<NodeId> designated = List.of();
     private boolean isLimitSet;
     private @Nullable Boolean adaptive;
+    private @Nullable Boolean joinBySnapshot;
 
     private Builder() {}
 
@@ -349,6 +360,23 @@ public final class SnapshotPolicy {
     }
 
     /**
+     * Sets whether a new member with a {@link DurableStateMachine} begins with a snapshot although
+     * the leader still has the whole log. Default: true. The leader's setting decides, so use the
+     * same on all servers.
+     *
+     * <p>The snapshot includes rows that no command has written, but the member's
+     * {@linkplain RaftNode#changes change feed} begins after it. With false, the member replays the
+     * log, and so has the whole feed. <b>Choose false only if every row comes from a command</b>,
+     * because the member would silently lack all others.
+     *
+     * <p>If the policy keeps the whole log, a node warns at its start until you set either value.
+     */
+    public Builder joinBySnapshot(boolean value) {
+      joinBySnapshot = value;
+      return this;
+    }
+
+    /**
      * Returns the policy.
      *
      * @throws IllegalArgumentException if a value is not allowed
@@ -365,6 +393,7 @@ public final class SnapshotPolicy {
       copy.trailingEntries = trailingEntries;
       copy.isLimitSet = isLimitSet;
       copy.adaptive = adaptive;
+      copy.joinBySnapshot = joinBySnapshot;
       copy.keep = keep;
       copy.chunkBytes = chunkBytes;
       copy.maxBytesPerSecond = maxBytesPerSecond;

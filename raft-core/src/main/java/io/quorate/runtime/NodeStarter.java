@@ -8,6 +8,7 @@ import io.quorate.client.BuiltInMachine;
 import io.quorate.core.api.CoreOptions;
 import io.quorate.model.Member;
 import io.quorate.runtime.apply.RestoredState;
+import io.quorate.runtime.context.FirstSnapshots;
 import io.quorate.runtime.digest.StoredDigests;
 import io.quorate.runtime.feature.Feature;
 import io.quorate.runtime.start.NodeSettings;
@@ -105,6 +106,9 @@ public final class NodeStarter {
     try {
       checkEntrySizes(settings.config(), server.resources().transport().maxEntryBytes());
       checkVersion(settings);
+      if (settings.stateMachine() instanceof DurableStateMachine) {
+        FirstSnapshots.warnOfLostHistory(settings.config().snapshots(), settings.group());
+      }
       if (settings.stateMachine() instanceof BuiltInMachine builtIn) {
         builtIn.onStart(settings.config(), settings.isBootstrap());
       }
@@ -121,7 +125,8 @@ public final class NodeStarter {
           settings.config().digestVersion());
       CoreOptions coreOptions = options.with(changed -> {
         changed.witness = settings.isWitness();
-        changed.joinsBySnapshot = settings.stateMachine() instanceof DurableStateMachine;
+        changed.joinsBySnapshot = settings.stateMachine() instanceof DurableStateMachine
+            && settings.config().snapshots().joinBySnapshot().orElse(true);
         // The first configuration of a bootstrap must be the same on servers of all releases.
         // An application sets automaticVersion for its own releases, not for those of the library.
         if (settings.stateMachine() instanceof BuiltInMachine) {

@@ -79,6 +79,15 @@ public final class StateCapture {
   /** A request or a need has caused the last attempt. */
   private boolean isAttemptAsked;
 
+  /**
+   * The next snapshot that succeeds compacts the log. A copy of a database that only another server
+   * needs leaves the log alone, or each new member would shorten the change feed.
+   */
+  private boolean owesCompaction;
+
+  /** The last snapshot was such a copy. */
+  private boolean hasKeptLog;
+
   /** The last value that {@link #reportAwaited} has told. */
   private boolean isAwaited;
 
@@ -169,7 +178,7 @@ public final class StateCapture {
     writing = false;
     if (written) {
       newest = Math.max(newest, index);
-      trigger.onTaken();
+      endInterval();
       commands.sessions().forgetSkipped(group.status().base().index());
       if (isAttemptCopy) {
         copies.onWritten(index);
@@ -182,6 +191,18 @@ public final class StateCapture {
     } else {
       onFailed(now);
     }
+  }
+
+  /**
+   * Lets the trigger count from the last attempt, so that a transfer has a whole interval in which
+   * it can resume. Only the first of several copies does so, or the log could grow without limit.
+   */
+  private void endInterval() {
+    if (owesCompaction || !hasKeptLog) {
+      trigger.onTaken();
+    }
+    hasKeptLog = !owesCompaction;
+    owesCompaction = false;
   }
 
   /** Notes a failed attempt. A copy for others that fails must not stop the light snapshots. */
@@ -237,6 +258,8 @@ public final class StateCapture {
       trigger.postpone(now + LightSnapshots.RETRY_NANOS);
       return;
     }
+    owesCompaction |=
+        light == null || needed || !requested.isEmpty() || trigger.isLimitReached(applied, now);
     needed = false;
     copies.take(now);
     isAttemptAsked = asked;
@@ -249,6 +272,7 @@ public final class StateCapture {
       // In the meantime, the designated server has sent a snapshot.
       CoreStatus status = group.status();
       newest = status.snapshot().index();
+      owesCompaction = false;
       trigger.onReceived(Math.max(0, applied - newest), now);
       commands.sessions().forgetSkipped(status.base().index());
     } else if (choice == Choice.COPY && (isCopyAsked || !isDiskShort())) {
@@ -256,7 +280,11 @@ public final class StateCapture {
     } else if (applied > newest) {
       write(null, commands.sessions().capture(), requested);
     } else {
-      trigger.onTaken(); // A light snapshot would replace a copy of the same state.
+      // A light snapshot would replace a copy of the same state.
+      if (owesCompaction) {
+        compaction.compactBefore(newest);
+      }
+      endInterval();
       snapshots.meter().onUpToDate();
     }
   }
@@ -342,6 +370,7 @@ public final class StateCapture {
     isAttemptCopy = capture != null;
     writing = snapshots.write(
         new SnapshotWriter.Task(applied, sessions, capture, sync, List.copyOf(served))
+            .compactingIf(owesCompaction)
             .keptIf(capture != null && light != null && light.chooseToKeep()));
     served.clear();
   }

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.context;
 
+import io.quorate.SnapshotPolicy;
 import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.Input;
+import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.text.SafeLogger;
 import java.util.HashMap;
@@ -28,6 +30,25 @@ public final class FirstSnapshots {
   public FirstSnapshots(CoreHandle group, long electionTimeoutNanos) {
     this.group = group;
     this.pauseNanos = electionTimeoutNanos;
+  }
+
+  /** Warns if a policy keeps the whole log, and has not chosen how new members begin. */
+  public static void warnOfLostHistory(SnapshotPolicy policy, GroupId group) {
+    if (needsChoice(policy)) {
+      LOG.warn(
+          "{} keeps its whole log, but a new member begins with a snapshot, so replacing all servers"
+              + " deletes the history of the change feed. If every row of the database comes from a"
+              + " command, set snapshots.joinBySnapshot to false. Otherwise set it to true, which"
+              + " ends this warning; see docs/use/change-feed.md",
+          group);
+    }
+  }
+
+  static boolean needsChoice(SnapshotPolicy policy) {
+    boolean isOnDemand =
+        policy.everyEntries() == 0 && policy.everyBytes() == 0 && policy.every().isZero();
+    boolean keepsWholeLog = isOnDemand || policy.trailingEntries() >= Integer.MAX_VALUE;
+    return keepsWholeLog && policy.joinBySnapshot().isEmpty();
   }
 
   /** Returns the time between two attempts. Failures within that time count as one. */

@@ -95,7 +95,7 @@ final class CaptureKeeper {
   /** Reports a stored copy to the core. */
   synchronized void onCopied(SnapshotMetadata copy) {
     replace(copy.lastIncluded().index());
-    compaction.onSnapshot(copy, /* isLight= */ false);
+    compaction.onCreated(copy, /* isLight= */ false);
   }
 
   private void replace(long index) {

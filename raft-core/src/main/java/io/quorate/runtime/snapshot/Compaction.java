@@ -11,7 +11,7 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * Shortens the log of one group after each new snapshot. Some entries before the snapshot stay, for
+ * Shortens the log of one group after a new snapshot. Some entries before the snapshot stay, for
  * followers that are a little behind. The policy limits the number and the bytes of these entries.
  */
 public final class Compaction {
@@ -78,24 +78,24 @@ public final class Compaction {
     return appliedBytes;
   }
 
-  /** Reports a durable snapshot that another server has sent. */
+  /** Reports a durable snapshot that another server has sent, and compacts the log. */
   public void onSnapshot(SnapshotMetadata snapshot) {
-    onSnapshot(snapshot, false);
+    onCreated(snapshot, /* isLight= */ false);
+    compactBefore(snapshot.lastIncluded().index());
   }
 
-  /** Reports a durable snapshot to the core, and tells the core how many entries to remove. */
-  void onSnapshot(SnapshotMetadata snapshot, boolean isLight) {
+  /** Reports a durable snapshot to the core. */
+  void onCreated(SnapshotMetadata snapshot, boolean isLight) {
     group.tell(new Input.SnapshotCreated(snapshot, isLight));
-    compactBefore(snapshot.lastIncluded().index());
   }
 
   /** Does the same for a {@link KeptCapture}. */
   void onKept(SnapshotMetadata snapshot) {
     group.tell(new Input.SnapshotKept(snapshot));
-    compactBefore(snapshot.lastIncluded().index());
   }
 
-  private void compactBefore(long index) {
+  /** Removes the entries that the reported snapshot of this index replaces. */
+  public void compactBefore(long index) {
     group.tell(new Input.Compact(
         Math.max(index - policy.trailingEntries(), lastBeyondTrailingBytes(index))));
   }

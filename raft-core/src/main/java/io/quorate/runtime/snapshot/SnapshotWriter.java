@@ -44,6 +44,7 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
    * @param sync makes a state in a database durable, and returns false if that is impossible. A
    *     copy needs it too, or a power failure would leave a state that must be restored.
    * @param mayKeep whether the group can do without a stored copy of this capture
+   * @param compacts whether log compaction follows, also on the members that get each snapshot
    */
   public record Task(
       long index,
@@ -51,18 +52,23 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
       @Nullable Capture capture,
       BooleanSupplier sync,
       List<PendingSnapshot> waiting,
-      boolean mayKeep) {
+      boolean mayKeep,
+      boolean compacts) {
     public Task(
         long index,
         SessionTableSnapshot sessions,
         @Nullable Capture capture,
         BooleanSupplier sync,
         List<PendingSnapshot> waiting) {
-      this(index, sessions, capture, sync, waiting, false);
+      this(index, sessions, capture, sync, waiting, false, true);
     }
 
     public Task keptIf(boolean isAllowed) {
-      return new Task(index, sessions, capture, sync, waiting, isAllowed);
+      return new Task(index, sessions, capture, sync, waiting, isAllowed, compacts);
+    }
+
+    public Task compactingIf(boolean isWanted) {
+      return new Task(index, sessions, capture, sync, waiting, mayKeep, isWanted);
     }
   }
 
@@ -259,11 +265,14 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
       streams.post(new SnapshotTransfers.Read(() -> {})); // Begins the keeper's reviews.
       oldSnapshots.remove();
     } else if (capture == null) {
-      compaction.onSnapshot(metadata, /* isLight= */ true);
+      compaction.onCreated(metadata, /* isLight= */ true);
       oldSnapshots.remove(); // A copy of the same entry may have arrived meanwhile.
     } else {
       keeper.onCopied(metadata);
       oldSnapshots.removeReplaced(stored);
+    }
+    if (task.compacts) {
+      compaction.compactBefore(task.index);
     }
     observer.on(new NodeEvent.SnapshotTaken(metadata, stored.size()));
     for (PendingSnapshot waiting : task.waiting) {
@@ -271,7 +280,7 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
       // thread.
       callbacks.run(() -> waiting.succeed(metadata));
     }
-    if (shares && capture != null) {
+    if (shares && capture != null && task.compacts) {
       streams.post(new SnapshotTransfers.Share(stored));
     }
     return true;

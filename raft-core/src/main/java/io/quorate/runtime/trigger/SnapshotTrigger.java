@@ -72,10 +72,12 @@ public final class SnapshotTrigger {
 
   /** Returns whether a snapshot is due for the state at this index. */
   public boolean isDue(long index, long now) {
-    return now - retryAt >= 0
-        && (isFailing
-            || isLogLong(index)
-            || (countsTime() && entries > 0 && now - nextByTime() >= 0));
+    return now - retryAt >= 0 && (isFailing || isLimitReached(index, now));
+  }
+
+  /** Returns whether the state at this index has reached a limit of the policy. */
+  public boolean isLimitReached(long index, long now) {
+    return isLogLong(index) || (countsTime() && entries > 0 && now - nextByTime() >= 0);
   }
 
   private boolean isLogLong(long index) {

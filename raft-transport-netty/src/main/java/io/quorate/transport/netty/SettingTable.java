@@ -70,6 +70,7 @@ final class SettingTable {
       snapshots("keep", Values::intNumber, SnapshotPolicy.Builder::keep),
       snapshots("chunkBytes", Values::intBytes, SnapshotPolicy.Builder::chunkBytes),
       snapshots("maxBytesPerSecond", Parse::bytes, SnapshotPolicy.Builder::maxBytesPerSecond),
+      snapshots("joinBySnapshot", Values::truth, SnapshotPolicy.Builder::joinBySnapshot),
       snapshots("designated", Values::nodeIds, SnapshotPolicy.Builder::designated));
 
   static final List<Setting<NettyTransportBuilder, ?>> TRANSPORT = List.of(

@@ -353,6 +353,10 @@ final class CallDispatcher {
 
   private void onAnswer(ClientCall<?> call, NodeAddress server, ClientResponse response) {
     Next next = call.retries.onAnswer(response.outcome());
+    if (retries && response.outcome() == Outcome.COMPACTED && call instanceof ChangesCall<?> feed) {
+      feed.search(sender, server, response, found -> end(call, () -> feed.complete(found)));
+      return;
+    }
     switch (next) {
       case SUCCEED -> succeed(call, response);
       case FAIL -> {
