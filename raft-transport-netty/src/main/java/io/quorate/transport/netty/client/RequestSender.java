@@ -13,6 +13,7 @@ import io.quorate.client.ExpectedIdentity.Origin;
 import io.quorate.client.GroupIdentity;
 import io.quorate.client.IdentityFields;
 import io.quorate.client.PredecessorField;
+import io.quorate.client.RequestFlag;
 import io.quorate.client.StatusFormat;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
@@ -176,10 +177,11 @@ final class RequestSender {
         || (about.value() == group.value()
             && !(action instanceof ClientRequest.ListGroups)
             && !(action instanceof ClientRequest.ListGroupsOf));
-    Fields sent = isChecked ? guard.expected().addTo(fields, link.address()) : fields;
+    Fields own = RequestFlag.withAdvisories(action, fields);
+    Fields sent = isChecked ? guard.expected().addTo(own, link.address()) : own;
     Request request = new Request(
         link, new ClientRequest(about, millis, action, sent), kind, now, limit, handler);
-    request.withoutIdentity = isChecked && !guard.expected().identity().isKnown() ? fields : null;
+    request.withoutIdentity = isChecked && !guard.expected().identity().isKnown() ? own : null;
     isIdle &= kind == Kind.PROBE;
     link.send(request);
     if (!toFlush.contains(link)) {
