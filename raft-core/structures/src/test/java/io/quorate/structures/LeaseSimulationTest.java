@@ -13,6 +13,7 @@ import io.quorate.testing.simulation.PlanRunner;
 import io.quorate.testing.simulation.plan.Action;
 import io.quorate.testing.simulation.plan.Plan;
 import io.quorate.testing.simulation.plan.PlanGenerator;
+import io.quorate.testing.simulation.plan.RunFeature;
 import io.quorate.testing.simulation.plan.Settings;
 import io.quorate.testing.simulation.run.Tally;
 import io.quorate.testing.simulation.run.Trace;
@@ -44,7 +45,7 @@ class LeaseSimulationTest {
 
   @Test
   void allOraclesHold() {
-    List<String> failures = plans(FIRST, LAST)
+    List<String> failures = plans(FIRST, LAST, feature -> !feature.isAboutLoad())
         .flatMap(plan -> play(plan, Formats.COMMANDS, new Trace()).stream())
         .toList();
     if (System.getProperty("leases.last") != null) {
@@ -66,6 +67,20 @@ class LeaseSimulationTest {
     if (tally.runs() >= 20) {
       assertThat(tally.outcomes()).containsKeys("entry of a dead process gone", "handle revoked");
     }
+  }
+
+  @Test
+  @Tag("thorough")
+  void locksHoldWhileFollowersReplaceASlowLeader() {
+    assertThat(plans(FIRST, Long.getLong("leases.last", 50), feature -> !feature.isAboutLoad())
+            .filter(plan -> plan.settings().has(RunFeature.SLOW_LEADER))
+            .filter(plan ->
+                plan.settings().has(RunFeature.EXTENSIONS) && plan.settings().voters() >= 3)
+            .flatMap(plan -> play(plan, Formats.COMMANDS, new Trace()).stream()))
+        .isEmpty();
+    System.out.println(
+        tally.runs() + " runs, elections by challenge: " + tally.outcomes().get(Tally.CHALLENGE));
+    assertThat(tally.outcomes()).containsKeys("holder checked", Tally.CHALLENGE);
   }
 
   @Test
@@ -192,8 +207,12 @@ class LeaseSimulationTest {
   }
 
   private static Stream<Plan> plans(long first, long last) {
+    return plans(first, last, RunFeature::isForUsers);
+  }
+
+  private static Stream<Plan> plans(long first, long last, Predicate<RunFeature> features) {
     return LongStream.rangeClosed(first, last)
-        .mapToObj(seed -> PlanGenerator.generate(seed, 0))
+        .mapToObj(seed -> PlanGenerator.generate(seed, 0, features))
         .filter(plan -> plan.settings().chaosMillis() >= MIN_CHAOS_MILLIS);
   }
 

@@ -61,7 +61,17 @@ class SimulationTest {
       assertThat(sum(reports, SimulationReport::features)).hasSameSizeAs(RunFeature.values());
       assertAllOccur(sum(reports, SimulationReport::faults));
       assertAllOccur(sum(reports, SimulationReport::operations));
+      requireInThousandSeeds(50, Tally.CHALLENGE, outcomes);
+      requireInThousandSeeds(20, Tally.CHALLENGE_WITH_LEASES, outcomes);
+      requireInThousandSeeds(10, Tally.JOINT_CHALLENGE, outcomes);
     }
+  }
+
+  private static void requireInThousandSeeds(
+      int least, String outcome, Map<String, Long> outcomes) {
+    long count = outcomes.getOrDefault(outcome, 0L);
+    System.out.println(outcome + ": " + count);
+    assertThat(count).as(outcome).isGreaterThanOrEqualTo(least * SEEDS / 1000);
   }
 
   @ParameterizedTest
@@ -101,7 +111,11 @@ class SimulationTest {
         7_308_161 // A follower could be cut off before its leaders have heard it.
       })
   void rareSeedWithLoad(long seed) {
-    run(seed).requireNoFailures();
+    // The other features would change the order of events.
+    String plan = PlanGenerator.generate(
+            seed, 0, feature -> feature.isForUsers() || feature.isAboutLoad())
+        .toString();
+    Simulation.of(StoreWorkload::new).replay(plan).requireNoFailures();
   }
 
   private static LongStream seeds() {

@@ -7,6 +7,7 @@ import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.CopiedEntries;
 import io.quorate.message.CopyEntries;
+import io.quorate.message.ExtensionMessage;
 import io.quorate.message.InstallSnapshot;
 import io.quorate.message.InstallSnapshotResponse;
 import io.quorate.message.Message;
@@ -204,6 +205,11 @@ public final class DurablePromises implements Message.Handler<Optional<String>> 
 
   @Override
   public Optional<String> onServerHeartbeat(ServerHeartbeat heartbeat) {
+    return Optional.empty();
+  }
+
+  @Override
+  public Optional<String> onExtension(ExtensionMessage message) {
     return Optional.empty();
   }
 

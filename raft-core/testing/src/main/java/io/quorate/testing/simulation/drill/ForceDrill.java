@@ -16,6 +16,7 @@ import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
+import io.quorate.testing.simulation.plan.RunFeature;
 import io.quorate.testing.simulation.world.Server;
 import io.quorate.testing.simulation.world.SimulatedServers;
 import io.quorate.testing.simulation.world.World;
@@ -61,6 +62,15 @@ final class ForceDrill<C, R, S extends StateMachine<C, R>> {
     world.clients().run().tally().outcome("drill: forced configuration");
     for (int i = 0; i < COMMANDS; i++) {
       CompletableFuture<?> unused = world.clients().propose(cluster.leader(), i);
+    }
+    if (world.settings().has(RunFeature.REVERSALS) && survivors.size() > 1) {
+      // The leader survives with entries that the fork will replace by those of its successor.
+      NodeId leader = cluster.leader().node().id();
+      survivors.set(Math.max(0, survivors.indexOf(leader)), leader);
+      world
+          .network()
+          .cut(List.of(leader), servers.all().stream().map(Server::id).toList());
+      world.runFor(4 * timeout);
     }
     world.runFor(
         random.nextLong(1, MICROSECONDS.toNanos(2 * world.settings().diskMicros() + 2000)));

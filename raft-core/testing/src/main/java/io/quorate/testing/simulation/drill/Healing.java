@@ -61,6 +61,9 @@ public final class Healing<C, R, S extends StateMachine<C, R>> {
       // (§4.2.3).
       new TimerDrill<>(world, world.group(), cluster).run();
       new Drills<>(world, cluster).run();
+      if (settings.has(RunFeature.KEPT_JOINT)) {
+        new JointDrill<>(world, cluster).run();
+      }
     }
     for (Group<C, R, S> group : world.furtherGroups()) {
       group.check(new QuiescenceDrills<>(world, group, down)::run);

@@ -109,18 +109,27 @@ final class QuiescenceDrills<C, R, S extends StateMachine<C, R>> {
     cluster.awaitAgreement();
     awaitQuiescence();
     RaftStatus before = cluster.leader().node().status();
-    long sent = sent();
+    long sent = sentWithoutNotices();
     boolean mayWake = cluster.mayTimerFireWithin(QUIESCENT_TIMEOUTS * timeout);
     world.runFor(QUIESCENT_TIMEOUTS * timeout);
     cluster.requireSameLeader(before, "although the group was quiescent");
-    if (sent() == sent || mayWake) {
+    if (sentWithoutNotices() == sent || mayWake) {
       return;
     }
     if (!mayKeysBegin || !cluster.haveKeysBegunSince(before)) {
       throw new InvariantViolation(
-          Property.RESOURCES, "a quiescent group has sent " + (sent() - sent) + " messages");
+          Property.RESOURCES,
+          "a quiescent group has sent " + (sentWithoutNotices() - sent) + " messages");
     }
     stayIdle(false);
+  }
+
+  /**
+   * Leaves out the comparison of the last state and the end of commit coalescing. They follow about
+   * a second after the last entry, and wake nobody.
+   */
+  private long sentWithoutNotices() {
+    return sent() - world.network().noticesSent(group.id());
   }
 
   /** Waits until the group is quiescent, unless its timers keep it awake. */

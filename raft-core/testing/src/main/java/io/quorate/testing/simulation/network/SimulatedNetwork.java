@@ -3,8 +3,10 @@ package io.quorate.testing.simulation.network;
 
 import io.quorate.message.ExtensionMessage;
 import io.quorate.message.Message;
+import io.quorate.message.PatienceMessage;
 import io.quorate.message.SnapshotChunk;
 import io.quorate.message.SnapshotChunkResponse;
+import io.quorate.message.StateCheck;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterView;
 import io.quorate.model.GroupId;
@@ -95,6 +97,7 @@ public final class SimulatedNetwork {
   private double duplicate;
   private double reorder;
   private final Map<GroupId, Long> sent = new TreeMap<>();
+  private final Map<GroupId, Long> noticesSent = new TreeMap<>();
   private final Map<GroupId, Long> chunksSent = new TreeMap<>();
   private final Map<GroupId, Long> chunksAnswered = new TreeMap<>();
   private final Map<GroupId, Map<NodeId, Long>> lastSnapshots = new TreeMap<>();
@@ -256,6 +259,11 @@ public final class SimulatedNetwork {
     return sent.getOrDefault(group, 0L);
   }
 
+  /** Returns how many of these messages compared digests, or began or ended commit coalescing. */
+  public long noticesSent(GroupId group) {
+    return noticesSent.getOrDefault(group, 0L);
+  }
+
   /** Returns how many of these messages carried a part of a snapshot. */
   public long chunksSent(GroupId group) {
     return chunksSent.getOrDefault(group, 0L);
@@ -295,6 +303,9 @@ public final class SimulatedNetwork {
       count(chunk);
     } else if (message instanceof SnapshotChunkResponse) {
       chunksAnswered.merge(message.group(), 1L, Long::sum);
+    } else if (message instanceof ExtensionMessage extension
+        && (StateCheck.isIn(extension) || PatienceMessage.isIn(extension))) {
+      noticesSent.merge(message.group(), 1L, Long::sum);
     }
     observer.sent(message);
     Link link = new Link(message.from(), message.to());

@@ -103,6 +103,17 @@ public sealed interface Action {
     }
   }
 
+  /**
+   * Drops the larger messages from one server to another until the network is mended, as a wrong
+   * MTU does.
+   *
+   * @param weight largest {@linkplain io.quorate.message.Message#weight weight} that still arrives
+   */
+  record LoseLarge(NodeId from, NodeId to, long weight) implements Fault {
+    /** A weight at which heartbeats, votes and challenges arrive, but no command does. */
+    public static final long BELOW_ANY_COMMAND = 90;
+  }
+
   /** Drops all messages to a server. Its own messages still arrive. */
   record Deafen(NodeId server) implements Fault {}
 
@@ -112,7 +123,7 @@ public sealed interface Action {
   /** Separates two groups of servers that can both still reach the server in the middle. */
   record Bridge(NodeId middle, List<NodeId> side) implements Fault {}
 
-  /** Ends all cuts, partitions, delays and limits of bandwidth. */
+  /** Ends all cuts, partitions, delays and limits of bandwidth or size. */
   record Mend() implements Fault {}
 
   /**

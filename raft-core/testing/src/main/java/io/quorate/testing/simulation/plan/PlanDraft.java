@@ -53,9 +53,11 @@ final class PlanDraft {
     events.add(new Event(Math.max(0, micros), moment, afterMicros, action));
   }
 
-  /** Returns a random time of the first phase. */
+  /** Returns a random time of the first phase, after the time reserved for a slow leader. */
   long anyTime() {
-    return random.nextLong(settings.chaosMillis() * MILLI);
+    long reserved = SlowLeaderScripts.reservedMillis(
+        settings.features(), settings.electionMillis(), settings.requestMillis());
+    return reserved * MILLI + random.nextLong((settings.chaosMillis() - reserved) * MILLI);
   }
 
   /** Returns the election timeout. */

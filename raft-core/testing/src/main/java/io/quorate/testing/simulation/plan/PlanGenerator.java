@@ -2,6 +2,7 @@
 package io.quorate.testing.simulation.plan;
 
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
 
 /**
  * Draws plans from seeds.
@@ -23,17 +24,18 @@ public final class PlanGenerator {
    * @param voters number of servers that the cluster begins with, or 0 to draw this number too
    */
   public static Plan generate(long seed, int voters) {
-    return draw(seed, voters, /* hasLoad= */ false);
+    return generate(seed, voters, RunFeature::isForUsers);
   }
 
-  /** Returns that plan with the {@linkplain RunFeature#isAboutLoad features about load}. */
+  /** Returns that plan with all features of the seed, also those about load. */
   public static Plan generateWithLoad(long seed, int voters) {
-    return draw(seed, voters, /* hasLoad= */ true);
+    return generate(seed, voters, feature -> true);
   }
 
-  private static Plan draw(long seed, int voters, boolean hasLoad) {
+  /** Returns that plan with those of its {@link Settings#features} that are allowed. */
+  public static Plan generate(long seed, int voters, Predicate<RunFeature> allowed) {
     SplittableRandom random = new SplittableRandom(seed);
-    Settings settings = new SettingsGenerator(random.split()).draw(seed, voters, hasLoad);
+    Settings settings = new SettingsGenerator(random.split()).draw(seed, voters, allowed);
     PlanDraft draft = new PlanDraft(random.split(), settings);
     RandomRequests requests = new RandomRequests(draft);
     Scripts scripts = new Scripts(draft);

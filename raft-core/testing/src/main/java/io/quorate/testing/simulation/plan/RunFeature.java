@@ -90,6 +90,25 @@ public enum RunFeature {
   /** A fault lasts for half a minute, and writes must go on soon after its end. */
   LONG_TROUBLE(2),
 
+  // The runs of a user's workload have none of the following features; see isForUsers.
+
+  /** The network carries extension messages, as Netty does, and its faults also strike them. */
+  EXTENSIONS(8) {
+    @Override
+    boolean isDrawn(SplittableRandom random) {
+      return !super.isDrawn(random); // Only a user's own transport can lack them.
+    }
+  },
+
+  /** A leader's heartbeats arrive, but commands wait, so that its followers challenge it. */
+  SLOW_LEADER(4, SlowLeaderScripts::draw),
+
+  /** Entries are replaced before they are written or by a fork, and changes are cancelled. */
+  REVERSALS(4, ReversalScripts::draw),
+
+  /** An operator keeps a joint configuration with priorities, while the network fails. */
+  KEPT_JOINT(6),
+
   // Only runs of the built-in workload have the following features; see isAboutLoad.
 
   /** The groups take turns on few threads, and each call of a state machine or the log is slow. */
@@ -135,17 +154,22 @@ public enum RunFeature {
   }
 
   /** Returns the features of a seed that have no setting of their own. */
-  static List<RunFeature> listedFor(long seed, boolean hasLoad) {
+  static List<RunFeature> listedFor(long seed, Predicate<RunFeature> allowed) {
     return Arrays.stream(values())
-        .filter(feature -> hasLoad || !feature.isAboutLoad())
+        .filter(allowed)
         .filter(feature -> feature.isListed() && feature.isDrawnFor(seed))
         .toList();
   }
 
   /**
-   * Returns whether this feature tests how the library bears load or strangers. It would tell users
-   * nothing about their state machines, so their runs do not spend time on it.
+   * Returns whether the runs of a user's workload draw this feature. The other features would tell
+   * users nothing about their state machines, and would change the runs of their seeds.
    */
+  public boolean isForUsers() {
+    return compareTo(EXTENSIONS) < 0;
+  }
+
+  /** Returns whether this feature tests how the library bears load or strangers. */
   public boolean isAboutLoad() {
     return this == SHARED_THREADS
         || this == OVERLOADED_GROUPS

@@ -5,6 +5,7 @@ import io.quorate.model.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
 
 /** Draws the settings of a run. Limits are often small, so that runs reach them. */
 final class SettingsGenerator {
@@ -20,7 +21,7 @@ final class SettingsGenerator {
   }
 
   /** Draws the settings in a fixed order. Another order would give each seed another plan. */
-  Settings draw(long seed, int fixedVoters, boolean hasLoad) {
+  Settings draw(long seed, int fixedVoters, Predicate<RunFeature> allowed) {
     int drawnVoters = CLUSTER_SIZES[random.nextInt(CLUSTER_SIZES.length)];
     boolean singleSeed = fixedVoters <= 1 && RunFeature.SINGLE_SEED.isDrawnFor(seed);
     int voters = singleSeed ? 1 : fixedVoters > 0 ? fixedVoters : drawnVoters;
@@ -62,6 +63,8 @@ final class SettingsGenerator {
     boolean seeded = RunFeature.SEEDS.isDrawn(random) || singleSeed;
     boolean witness = voters >= 3 && RunFeature.WITNESS.isDrawn(random);
     int clientSessions = random.nextBoolean() ? (int) between(1, 3) : 1000;
+    List<RunFeature> features = RunFeature.listedFor(seed, allowed);
+    chaosMillis += SlowLeaderScripts.reservedMillis(features, electionMillis, requestMillis);
     return new Settings(
         seed,
         voters,
@@ -97,7 +100,7 @@ final class SettingsGenerator {
         seeded,
         witness,
         clientSessions,
-        RunFeature.listedFor(seed, hasLoad));
+        features);
   }
 
   private long between(int least, int most) {

@@ -23,6 +23,15 @@ public final class Tally {
   /** Outcome that counts the answers in these histories that depend on an undone command. */
   public static final String LEFT_OUT = "answer left out of a history";
 
+  /** Outcome that counts the elections that a follower has begun by challenging its leader. */
+  public static final String CHALLENGE = "election by challenge";
+
+  /** Outcome that counts those of these elections whose candidate has lease reads. */
+  public static final String CHALLENGE_WITH_LEASES = CHALLENGE + " with leases";
+
+  /** Outcome that counts those of these elections whose candidate has a joint configuration. */
+  public static final String JOINT_CHALLENGE = CHALLENGE + " in a joint configuration";
+
   /** Disturbances of the network that a plan does not request one by one. */
   private static final String[] DISTURBANCES = {"loss", "duplication", "delay", "reordering"};
 
@@ -44,6 +53,7 @@ public final class Tally {
   /** Creates a tally in which all known faults and operations have the count 0. */
   public Tally() {
     ActionText.kinds(Action.Fault.class).forEach(kind -> faults.put(kind, 0L));
+    faults.remove("lose-large"); // A user's report names no fault that its runs never draw.
     for (String disturbance : DISTURBANCES) {
       faults.put(disturbance, 0L);
     }
@@ -61,7 +71,7 @@ public final class Tally {
   public void drew(Settings settings) {
     for (RunFeature feature : RunFeature.values()) {
       // A user's report names no feature that its runs can never have.
-      if (settings.has(feature) || !feature.isAboutLoad()) {
+      if (settings.has(feature) || feature.isForUsers()) {
         features.merge(feature.toString(), settings.has(feature) ? 1L : 0L, Long::sum);
       }
     }

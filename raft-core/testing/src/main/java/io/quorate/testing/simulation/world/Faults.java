@@ -6,6 +6,7 @@ import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.spi.StoredSnapshot;
 import io.quorate.testing.simulation.network.SimulatedNetwork;
+import io.quorate.testing.simulation.network.ThrottledLink;
 import io.quorate.testing.simulation.plan.Action;
 import io.quorate.testing.simulation.run.Database;
 import io.quorate.testing.simulation.run.Run;
@@ -63,6 +64,10 @@ final class Faults<C, R, S extends StateMachine<C, R>> {
     }
     if (fault instanceof Action.Cut cut) {
       return onLink(cut.from(), cut.to(), network::cut);
+    }
+    if (fault instanceof Action.LoseLarge lose) {
+      long bytes = ThrottledLink.HEADER_BYTES + lose.weight();
+      return onLink(lose.from(), lose.to(), (from, to) -> network.loseAbove(from, to, bytes));
     }
     if (fault instanceof Action.SlowLink slow) {
       long nanos = TimeUnit.MICROSECONDS.toNanos(slow.micros());

@@ -6,6 +6,9 @@ import io.quorate.core.RaftCore;
 import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
+import io.quorate.message.ExtensionMessage;
+import io.quorate.message.Message;
+import io.quorate.message.WaitMessage;
 import io.quorate.model.GroupId;
 import io.quorate.model.RaftRole;
 import io.quorate.runtime.CoreObserver;
@@ -58,12 +61,17 @@ final class ServerObservers<C, R, S extends StateMachine<C, R>> {
   CoreObserver ofCore(Server<C, R, S> server, SimulatedWorkers workers) {
     LeaderClockCheck leaderTime = times.ofProcess();
     return new CoreObserver() {
+      private long term;
+
       @Override
       public void stepped(long now, Input input, RaftCore core) {
         tally.event();
         trace.stepped(time.now(), group, server.id(), input);
         if (input instanceof Input.Received received) {
           oracle.received(received.message(), now);
+          if (isSupport(received.message()) && core.term() > term) {
+            countChallenge(server, core.status());
+          }
         } else if (input instanceof Input.BytesArriving arriving) {
           oracle.busyLink(server.id(), arriving.from(), now);
         } else if (input instanceof Input.BytesDelivered delivered) {
@@ -71,10 +79,12 @@ final class ServerObservers<C, R, S extends StateMachine<C, R>> {
         } else if (input instanceof Input.Coalescing coalescing && coalescing.isWanted()) {
           tally.outcome("group: patient");
         }
+        term = core.term();
       }
 
       @Override
       public void flushed(long now, List<Effect> effects, RaftCore core) {
+        term = core.term();
         if (workers.areAlive()) {
           violations.check(() -> {
             CoreStatus before = oracle.stateOf(server.id()).status();
@@ -93,6 +103,21 @@ final class ServerObservers<C, R, S extends StateMachine<C, R>> {
         }
       }
     };
+  }
+
+  private static boolean isSupport(Message message) {
+    return message instanceof ExtensionMessage extension
+        && WaitMessage.typeOf(extension) == WaitMessage.Signal.SUPPORT;
+  }
+
+  private void countChallenge(Server<C, R, S> server, CoreStatus candidate) {
+    tally.outcome(Tally.CHALLENGE);
+    if (server.config().leaseReads()) {
+      tally.outcome(Tally.CHALLENGE_WITH_LEASES);
+    }
+    if (candidate.configuration().isJoint()) {
+      tally.outcome(Tally.JOINT_CHALLENGE);
+    }
   }
 
   /** Returns whether a server has stopped because it cannot rely on its disk. */

@@ -84,7 +84,9 @@ public final class World<C, R, S extends StateMachine<C, R>> {
       groups.add(further.apply(new GroupId(i)));
     }
     network = new SimulatedNetwork(time, settings.seed(), networkObserver());
-    if (directories != null
+    if (settings.has(RunFeature.EXTENSIONS)) {
+      network.queueExtensions();
+    } else if (directories != null
         || Replicas.imitatesDatabases(settings)
         || settings.has(RunFeature.IDEMPOTENCY_KEYS)) {
       network.carryExtensions(); // Light snapshots and keys need the features of the members.

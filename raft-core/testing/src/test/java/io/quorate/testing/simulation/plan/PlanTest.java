@@ -123,8 +123,8 @@ final class PlanTest {
       "each pair of features meets within the seeds of CI, but a single seed is no witness")
   void featuresMeet() {
     List<Settings> all = LongStream.rangeClosed(1, 1000)
-        .mapToObj(
-            seed -> new SettingsGenerator(new SplittableRandom(seed).split()).draw(seed, 0, true))
+        .mapToObj(seed ->
+            new SettingsGenerator(new SplittableRandom(seed).split()).draw(seed, 0, any -> true))
         .toList();
 
     for (RunFeature one : RunFeature.values()) {
