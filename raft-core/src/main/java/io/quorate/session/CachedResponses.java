@@ -2,6 +2,7 @@
 package io.quorate.session;
 
 import io.quorate.model.Bytes;
+import io.quorate.session.SessionDecision.Duplicate;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +13,10 @@ import org.jspecify.annotations.Nullable;
 final class CachedResponses {
   private long[] numbers = new long[0];
   private Bytes[] responses = new Bytes[0];
+
+  /** The entries that have given the responses. They are in no snapshot. */
+  private long[] indexes = new long[0];
+
   private int start;
   private int end;
 
@@ -28,13 +33,13 @@ final class CachedResponses {
   }
 
   @Nullable
-  Bytes get(long number) {
+  Duplicate get(long number) {
     int at = find(number);
-    return at < 0 ? null : responses[at];
+    return at < 0 ? null : new Duplicate(responses[at], indexes[at]);
   }
 
   /** Adds the response to a command that has none. */
-  void add(long number, Bytes response) {
+  void add(long number, Bytes response, long index) {
     if (end == numbers.length) {
       makeRoom();
     }
@@ -44,6 +49,7 @@ final class CachedResponses {
     }
     numbers[at] = number;
     responses[at] = response;
+    indexes[at] = index;
     end++;
   }
 
@@ -56,6 +62,7 @@ final class CachedResponses {
   private void move(int from, int to) {
     numbers[to] = numbers[from];
     responses[to] = responses[from];
+    indexes[to] = indexes[from];
   }
 
   private int find(long number) {
@@ -73,6 +80,7 @@ final class CachedResponses {
       Arrays.fill(responses, count, end, Bytes.EMPTY);
     } else {
       numbers = Arrays.copyOfRange(numbers, start, start + 2 * count + 2);
+      indexes = Arrays.copyOfRange(indexes, start, start + 2 * count + 2);
       responses = Arrays.copyOfRange(responses, start, start + 2 * count + 2);
     }
     start = 0;

@@ -2,6 +2,7 @@
 package io.quorate.session;
 
 import io.quorate.model.Bytes;
+import io.quorate.session.SessionDecision.Duplicate;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -11,12 +12,12 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public interface OverflowResponses {
-  /** Keeps the response to a command that has none. */
-  void put(long sequence, Bytes response);
+  /** Keeps the response to a command that has none, with the index of its entry. */
+  void put(long sequence, Bytes response, long index);
 
   /** Returns the response to a command, or null if it is not kept. */
   @Nullable
-  Bytes get(long sequence);
+  Duplicate get(long sequence);
 
   /** Drops the responses to the commands before this number. */
   void removeBefore(long sequence);

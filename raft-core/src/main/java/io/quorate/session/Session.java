@@ -2,6 +2,7 @@
 package io.quorate.session;
 
 import io.quorate.model.Bytes;
+import io.quorate.session.SessionDecision.Duplicate;
 import java.nio.ByteBuffer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -83,9 +84,9 @@ final class Session {
       return new SessionDecision.Rejected(SessionDecision.Reason.NOT_OUTSTANDING);
     }
     if (applied.contains(sequence)) {
-      Bytes response = responses.get(sequence);
-      return new SessionDecision.Duplicate(
-          response == null && spare != null ? spare.get(sequence) : response);
+      Duplicate kept = responses.get(sequence);
+      kept = kept == null && spare != null ? spare.get(sequence) : kept;
+      return kept == null ? new Duplicate(null, 0) : kept;
     }
     if (applied.count() >= limits.maxRuns() && applied.isApart(sequence)) {
       return new SessionDecision.Rejected(SessionDecision.Reason.SESSION_FULL);
@@ -120,11 +121,11 @@ final class Session {
   }
 
   /** Keeps the response to a command that has none. Returns false if there is no room for it. */
-  boolean respond(long sequence, Bytes response) {
+  boolean respond(long sequence, Bytes response, long index) {
     // The other half is for the numbers of applied commands.
     int bytes = BYTES_PER_RESPONSE + response.size();
     if (bytes <= limits.sessionBytes() / 2 - keptBytes) {
-      responses.add(sequence, response);
+      responses.add(sequence, response, index);
       keptBytes += bytes;
       return true;
     }
@@ -132,11 +133,11 @@ final class Session {
   }
 
   /** Keeps a response for which this session has no room. */
-  void keepAside(long sequence, Bytes response, Supplier<OverflowResponses> places) {
+  void keepAside(long sequence, Bytes response, long index, Supplier<OverflowResponses> places) {
     if (spare == null) {
       spare = places.get();
     }
-    spare.put(sequence, response);
+    spare.put(sequence, response, index);
   }
 
   void writeTo(ByteBuffer target) {
@@ -201,8 +202,11 @@ final class Session {
         "a response of " + size + " bytes, with " + source.remaining() + " bytes left");
     byte[] response = new byte[size];
     source.get(response);
+    // A snapshot has no indexes, but the only command in flight has used the session last.
+    boolean isAlone =
+        sequence == lowestOutstanding && applied.count() == 1 && !applied.contains(sequence + 1);
     check(
-        respond(sequence, Bytes.wrap(response)),
+        respond(sequence, Bytes.wrap(response), isAlone ? lastUsed : 0),
         "responses that exceed " + limits.sessionBytes() / 2 + " bytes");
     return sequence;
   }

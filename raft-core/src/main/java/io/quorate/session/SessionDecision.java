@@ -17,8 +17,10 @@ public sealed interface SessionDecision {
    * The command was applied before and is not applied again.
    *
    * @param response the response of the first time, or null if it was not kept
+   * @param index the entry that has given that response, or 0 if it is not known. A table from a
+   *     snapshot may name a later entry of the session.
    */
-  record Duplicate(@Nullable Bytes response) implements SessionDecision {}
+  record Duplicate(@Nullable Bytes response, long index) implements SessionDecision {}
 
   /**
    * An earlier command with the same idempotency key was applied, so this one is not.

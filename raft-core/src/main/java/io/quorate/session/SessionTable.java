@@ -210,10 +210,10 @@ public final class SessionTable {
     if (applied.index() != lastIndex || session == null || !session.lacksResponse(sequence)) {
       throw new IllegalArgumentException(applied + " is not waiting for a response");
     }
-    if (!session.respond(sequence, response)
+    if (!session.respond(sequence, response, lastIndex)
         && spare != null
         && !session.limits().ofServer()) {
-      session.keepAside(sequence, response, spare);
+      session.keepAside(sequence, response, lastIndex, spare);
     }
   }
 

@@ -2,6 +2,7 @@
 package io.quorate.session;
 
 import io.quorate.model.Bytes;
+import io.quorate.session.SessionDecision.Duplicate;
 import io.quorate.session.SessionDecision.Reason;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,7 +21,7 @@ final class SessionModel {
     long lastUsed;
     long lowest = 1;
     boolean open = true;
-    final Map<Long, @Nullable Bytes> responses = new TreeMap<>();
+    final Map<Long, Duplicate> responses = new TreeMap<>();
 
     Client(SessionId id, SessionLimits limits) {
       this.id = id;
@@ -46,7 +47,7 @@ final class SessionModel {
     int keptBytes() {
       int sum = 0;
       for (long sequence : remembered()) {
-        Bytes response = responses.get(sequence);
+        Bytes response = responses.get(sequence).response();
         sum += response == null ? 0 : 112 + response.size();
       }
       return sum;
@@ -103,7 +104,7 @@ final class SessionModel {
       return new SessionDecision.Rejected(Reason.NOT_OUTSTANDING);
     }
     if (client.responses.containsKey(command.sequence())) {
-      return new SessionDecision.Duplicate(client.responses.get(command.sequence()));
+      return client.responses.get(command.sequence());
     }
     // 48 bytes for the session itself, and 96 for each run.
     int maxBytes = client.limits.sessionBytes();
@@ -113,7 +114,8 @@ final class SessionModel {
       return new SessionDecision.Rejected(Reason.SESSION_FULL);
     }
     boolean fits = client.keptBytes() + 112 + response.size() <= maxBytes / 2;
-    client.responses.put(command.sequence(), fits ? response : null);
+    client.responses.put(
+        command.sequence(), fits ? new Duplicate(response, index) : new Duplicate(null, 0));
     return new SessionDecision.Apply();
   }
 }

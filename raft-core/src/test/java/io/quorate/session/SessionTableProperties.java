@@ -204,7 +204,17 @@ class SessionTableProperties {
         whole.open(entry);
         pieces.open(entry);
       } else {
-        assertThat(apply(pieces, entry)).isEqualTo(apply(whole, entry));
+        SessionDecision expected = apply(whole, entry);
+        SessionDecision found = apply(pieces, entry);
+        if (expected instanceof SessionDecision.Duplicate first
+            && found instanceof SessionDecision.Duplicate kept) {
+          assertThat(kept.response()).isEqualTo(first.response());
+          // A read after a lower index could miss the command.
+          assertThat(kept.index() == 0 ? entry.index() : kept.index())
+              .isBetween(first.index(), entry.index());
+        } else {
+          assertThat(found).isEqualTo(expected);
+        }
       }
       Bytes bytes = whole.toBytes();
       assertThat(pieces.toBytes()).isEqualTo(bytes);

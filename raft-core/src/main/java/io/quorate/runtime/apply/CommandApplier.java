@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.apply;
 
+import io.quorate.Applied;
 import io.quorate.Codec;
 import io.quorate.CommandFailedException;
 import io.quorate.Entry;
@@ -434,9 +435,20 @@ final class CommandApplier<C, R> {
       proposal.failBecause(CachedOutcome.failureIn(outcome));
     } else if (outcome != null && proposal.isOfClient()) {
       undone.onAcknowledged(index);
-      proposal.answer(CachedOutcome.resultIn(outcome));
+      answerRetry(proposal, CachedOutcome.resultIn(outcome), duplicate.index());
     } else {
       proposal.fail(OutcomeUnknownException.ofLostResult());
+    }
+  }
+
+  /** Answers with the entry that was applied, or with that of the retry if it is not known. */
+  @SuppressWarnings({"unchecked", "NullAway"}) // The result for a client is encoded, or null.
+  private void answerRetry(PendingProposal<C, R> proposal, @Nullable Bytes result, long first) {
+    long term = sessions.termAt(first);
+    if (term == 0) {
+      proposal.answer(result);
+    } else {
+      proposal.succeed(new Applied<>((R) result, first, term));
     }
   }
 

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.apply;
 
+import static java.util.Objects.requireNonNull;
+
 import io.quorate.model.Bytes;
 import io.quorate.session.OverflowResponses;
+import io.quorate.session.SessionDecision.Duplicate;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.TreeMap;
@@ -55,15 +58,15 @@ public final class ResultCache {
 
   /** The responses of one session, by the number of the command. */
   private final class Share implements OverflowResponses {
-    private final TreeMap<Long, Bytes> responses = new TreeMap<>();
+    private final TreeMap<Long, Duplicate> responses = new TreeMap<>();
 
     @Override
-    public void put(long sequence, Bytes response) {
+    public void put(long sequence, Bytes response, long index) {
       if (weight(response) > maxBytes) {
         return;
       }
       synchronized (ResultCache.this) {
-        responses.put(sequence, response);
+        responses.put(sequence, new Duplicate(response, index));
         bytes += weight(response);
         shares.remove(this);
         shares.add(this);
@@ -74,7 +77,7 @@ public final class ResultCache {
     }
 
     @Override
-    public @Nullable Bytes get(long sequence) {
+    public @Nullable Duplicate get(long sequence) {
       synchronized (ResultCache.this) {
         return responses.get(sequence);
       }
@@ -90,7 +93,7 @@ public final class ResultCache {
     }
 
     private void removeFirst() {
-      bytes -= weight(responses.pollFirstEntry().getValue());
+      bytes -= weight(requireNonNull(responses.pollFirstEntry().getValue().response()));
       if (responses.isEmpty()) {
         shares.remove(this);
       }

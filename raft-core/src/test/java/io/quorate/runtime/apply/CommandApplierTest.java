@@ -34,6 +34,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CommandApplierTest {
   /** Returns an object for an empty log. */
@@ -126,10 +129,7 @@ class CommandApplierTest {
 
     Bytes command = SessionCommand.payload(new SessionId(1, 7), 1, 1, Bytes.utf8("x"));
     for (long index = 2; index <= 3; index++) {
-      PendingProposal<String, Bytes> proposal =
-          PendingProposal.ofClient(EntryKind.SESSION_COMMAND, command, "x", account(1000), 0, 1000);
-      applier.apply(new LogEntry(index, 1, EntryKind.SESSION_COMMAND, command), proposal);
-      assertThat(proposal.future()).isCompletedWithValue(new Applied<>(null, 0, 0));
+      assertThat(answer(applier, index, 1, command)).isEqualTo(new Applied<>(null, 2, 1));
     }
   }
 
@@ -153,6 +153,81 @@ class CommandApplierTest {
 
     assertThatThrownBy(() -> applier.undone().beforeAwaitingSnapshot(2, true, StatePosition.NONE))
         .hasMessageContaining("has acknowledged");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {4, 100_000})
+  @DisplayName("a retry reports the entry that was applied, also if its result exceeds the session")
+  void retryReportsFirstEntry(int resultBytes) throws Exception {
+    Bytes result = Bytes.wrap(new byte[resultBytes]);
+    CommandApplier<String, Bytes> applier = returning(result, withSession());
+    answer(applier, 2, 1, command(2, 1));
+    answer(applier, 3, 2, command(1, 1));
+
+    assertThat(answer(applier, 4, 3, command(1, 1))).isEqualTo(new Applied<>(result, 3, 2));
+    assertThat(answer(applier, 5, 3, command(2, 1))).isEqualTo(new Applied<>(result, 2, 1));
+    assertThat(answer(applier, 6, 4, command(1, 1))).isEqualTo(new Applied<>(result, 3, 2));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 3, 1", "1, 9, 2"})
+  @DisplayName("a snapshot tells the entry only if the client had no other command in flight")
+  void retryAfterSnapshot(long lowest, long index, long term) throws Exception {
+    CommandApplier<String, Bytes> before = returning(Bytes.EMPTY, withSession());
+    answer(before, 2, 1, command(1, 1));
+    answer(before, 3, 1, command(2, lowest));
+    var restored =
+        returning(Bytes.EMPTY, SessionTable.fromBytes(before.sessions().toBytes()));
+
+    assertThat(answer(restored, 9, 2, command(2, lowest)))
+        .isEqualTo(new Applied<>(Bytes.EMPTY, index, term));
+  }
+
+  @Test
+  @DisplayName("a retry reports its own entry if the term of the first one is forgotten")
+  void retryAfterManyTerms() throws Exception {
+    CommandApplier<String, Bytes> applier = returning(Bytes.EMPTY, withSession());
+    answer(applier, 2, 1, command(1, 1));
+    for (long index = 3; index < 100; index++) {
+      applier.apply(new LogEntry(index, index, EntryKind.NO_OP, Bytes.EMPTY), null);
+    }
+    assertThat(answer(applier, 100, 99, command(1, 1)))
+        .isEqualTo(new Applied<>(Bytes.EMPTY, 100, 99));
+  }
+
+  private static SessionTable withSession() {
+    SessionTable sessions = new SessionTable();
+    sessions.keepSpareResponsesIn(new ResultCache(1 << 20)::newShare);
+    Bytes opening = new SessionOpening(7, SessionLimits.CLIENTS).toBytes();
+    sessions.open(new LogEntry(1, 1, EntryKind.OPEN_SESSION, opening));
+    return sessions;
+  }
+
+  private static CommandApplier<String, Bytes> returning(Bytes result, SessionTable sessions) {
+    return applier(
+        entry -> result,
+        Codec.utf8(),
+        new ClientAccess<>(Codec.bytes(), Map.of(), Map.of(), false, Map.of()),
+        new SteppedWorkers().worker("loop"),
+        sessions);
+  }
+
+  private static Bytes command(long sequence, long lowestOutstanding) {
+    return SessionCommand.payload(
+        new SessionId(1, 7), sequence, lowestOutstanding, Bytes.utf8("x"));
+  }
+
+  /** Applies an attempt of a client's command, and returns what the client gets. */
+  private static Applied<Bytes> answer(
+      CommandApplier<String, Bytes> applier, long index, long term, Bytes command)
+      throws Exception {
+    LogEntry entry = new LogEntry(index, term, EntryKind.SESSION_COMMAND, command);
+    PendingProposal<String, Bytes> proposal =
+        PendingProposal.ofClient(EntryKind.SESSION_COMMAND, command, "x", account(1000), 0, 1000);
+    proposal.committedIn(entry);
+    applier.apply(entry, proposal);
+    assertThat(proposal.future()).isDone();
+    return proposal.future().join();
   }
 
   private static PendingProposal<String, String> appended(long index, long term) {
