@@ -12,7 +12,8 @@ import java.util.function.Consumer;
 
 /**
  * Tells the core that a state machine with a long batch does not hang: its last applied index
- * rises, or it waits for a thread that other groups use in turn. Only the loop uses this class.
+ * rises, or it waits for a thread that other groups use in turn. Also takes the samples of the log
+ * of a blocked thread. Only the loop uses this class.
  */
 final class ApplyProgress {
   private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -47,10 +48,14 @@ final class ApplyProgress {
       reportedWait = waited;
     }
     toCore.accept(new Input.Applied(apply.appliedIndex()));
+    apply.blockedThreadLog().sample(now);
   }
 
   /** Returns the time of the next report that cannot wait for another task of the loop. */
   long deadline() {
-    return core.isMachineBusy() ? reportedAt + maxSilence : Long.MAX_VALUE;
+    // The core takes a state machine for idle while the stages of its last command run.
+    return Math.min(
+        core.isMachineBusy() ? reportedAt + maxSilence : Long.MAX_VALUE,
+        apply.blockedThreadLog().deadline());
   }
 }

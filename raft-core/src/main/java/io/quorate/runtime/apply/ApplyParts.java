@@ -251,6 +251,10 @@ public final class ApplyParts<C, R> implements AutomaticEntries.Needs {
     return closed;
   }
 
+  public BlockedThreadLog blockedThreadLog() {
+    return applier.blockedThreadLog();
+  }
+
   /** Logs the exception of a command that has no outcome here, because the node stops. */
   public void logFailure() {
     applier.logFailure();

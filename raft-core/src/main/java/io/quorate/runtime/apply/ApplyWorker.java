@@ -120,6 +120,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
   private final Queries queries;
   private final BlockedApplyQueue<C, R> wait;
   private final EntryApplier<C, R> entries;
+  private final BlockedThreadLog blocked;
 
   /** Tasks that have arrived, and for which the turns have left no time yet. */
   private final ArrayDeque<ApplierTask> arrived = new ArrayDeque<>();
@@ -151,6 +152,11 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
     this.queries = new Queries(node, parts.users);
     this.wait = new BlockedApplyQueue<>(node.name(), node.workers());
     this.entries = new EntryApplier<>(node, parts, wait, lastSnapshot, meter, callers);
+    this.blocked = new BlockedThreadLog(node.name(), parts.commands::begunIndex);
+  }
+
+  BlockedThreadLog blockedThreadLog() {
+    return blocked;
   }
 
   @Override
@@ -163,6 +169,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
     Watches former = Watches.setCurrent(parts.watches);
     boolean canProceed = false;
     try {
+      blocked.watch();
       long deadline = handleAll(tasks);
       canProceed = !wait.isWaiting();
       return deadline;
@@ -175,6 +182,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
     } finally {
       Watches.setCurrent(former);
       capture.reportAwaited(canProceed);
+      blocked.unwatch();
       gate.leave();
     }
   }
@@ -336,6 +344,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
     if (gate.isClosed()) {
       queries.drop(read);
     } else {
+      blocked.watch();
       queries.begin(read);
     }
   }
@@ -359,6 +368,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
 
   /** Returns false if the snapshot cannot be opened for lack of file descriptors. */
   private boolean restore(SnapshotMetadata snapshot) throws NodeFailure {
+    blocked.unwatch(); // A large state rightly needs minutes.
     try {
       capture.restore(snapshot);
     } catch (NotOpenedException e) {
@@ -366,6 +376,8 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
       return false;
     } catch (Throwable e) {
       throw capture.failureToRestore(snapshot, e);
+    } finally {
+      blocked.watch();
     }
     parts.digests.onRestored();
     parts.watches.onRestored();
