@@ -90,7 +90,11 @@ public interface DurableStateMachine<C, R> extends StateMachine<C, R> {
    * <p>The commit needs no fsync, because the log has the commands. A power failure may undo the
    * last batches, but never a part of one, and never one without all later ones.
    *
-   * @throws Exception to stop this server, which applies the batch again after a restart
+   * <p><b>The commit must never refuse a command</b>, as a deferred constraint does, because that
+   * stops every server. Check all constraints in {@link #apply}.
+   *
+   * @throws Exception to stop this server. Its next start commits the entries of the batch singly,
+   *     and names the one that fails again.
    */
   void endBatch(StatePosition position) throws Exception;
 

@@ -70,7 +70,12 @@ public final class ApplyParts<C, R> implements AutomaticEntries.Needs {
     durable = stateMachine instanceof DurableStateMachine<C, R> inDatabase ? inDatabase : null;
     StateBatch transaction = durable == null
         ? null
-        : new StateBatch(durable, node.workers(), node.config().maxBatchBytes());
+        : new StateBatch(
+            durable,
+            node.workers(),
+            node.config().maxBatchBytes(),
+            restored.failedBatch(),
+            restored.failedBatchWriter());
     LightSnapshots light =
         durable == null ? null : new LightSnapshots(node, durable, support, users, start);
     commands =

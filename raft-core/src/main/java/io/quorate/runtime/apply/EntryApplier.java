@@ -148,7 +148,7 @@ final class EntryApplier<C, R> {
       openEntries = 0;
       openCallers = 0;
     }
-    transaction.add(entry.weight());
+    transaction.add(entry);
     openEntries++;
     openCallers += proposal == null || proposal.isOfClient() ? 0 : 1;
   }

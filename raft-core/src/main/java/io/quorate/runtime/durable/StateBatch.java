@@ -3,6 +3,8 @@ package io.quorate.runtime.durable;
 
 import io.quorate.DurableStateMachine;
 import io.quorate.StatePosition;
+import io.quorate.model.LogEntry;
+import io.quorate.runtime.context.FailedBatch;
 import io.quorate.runtime.worker.NodeFailure;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.text.Failures;
@@ -10,10 +12,15 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * The entries that a {@link DurableStateMachine} has received since its last commit, and the
  * answers that wait for the next one. Only the applier uses this class.
+ *
+ * <p>A failed commit does not tell which command has caused it, and leaves the database in an
+ * unknown state. So the server stops, and its next start commits these entries singly. Doing that
+ * at every start would need no stored fact, but would cost each restart a commit for each entry.
  */
 public final class StateBatch {
   /** Time after which a batch takes no further entry. */
@@ -22,15 +29,32 @@ public final class StateBatch {
   private final DurableStateMachine<?, ?> stateMachine;
   private final Workers workers;
   private final long maxBytes;
+  private final Consumer<FailedBatch> failedBatchWriter;
   private final List<Runnable> answers = new ArrayList<>();
   private boolean isOpen;
   private long begunAt;
   private long bytes;
 
-  public StateBatch(DurableStateMachine<?, ?> stateMachine, Workers workers, long maxBytes) {
+  // Indexes of the first and the last entry of the batch.
+  private long first;
+  private long last;
+
+  private boolean endsWithCommand;
+
+  /** The entries that are committed singly. */
+  private FailedBatch failed;
+
+  public StateBatch(
+      DurableStateMachine<?, ?> stateMachine,
+      Workers workers,
+      long maxBytes,
+      FailedBatch failed,
+      Consumer<FailedBatch> failedBatchWriter) {
     this.stateMachine = stateMachine;
     this.workers = workers;
     this.maxBytes = maxBytes;
+    this.failed = failed;
+    this.failedBatchWriter = failedBatchWriter;
   }
 
   public boolean isOpen() {
@@ -39,17 +63,24 @@ public final class StateBatch {
 
   /** Returns whether the batch must end before the next entry. */
   public boolean isFull() {
-    return isOpen && (bytes >= maxBytes || workers.nanoTime() - begunAt >= MAX_NANOS);
+    return isOpen
+        && (bytes >= maxBytes
+            || failed.contains(last)
+            || failed.contains(last + 1)
+            || workers.nanoTime() - begunAt >= MAX_NANOS);
   }
 
-  /** Notes that an entry of this weight follows, and begins a batch if none is open. */
-  public void add(long weight) {
+  /** Notes that this entry follows, and begins a batch if none is open. */
+  public void add(LogEntry entry) {
     if (!isOpen) {
       isOpen = true;
       begunAt = workers.nanoTime();
       bytes = 0;
+      first = entry.index();
     }
-    bytes += weight;
+    bytes += entry.weight();
+    last = entry.index();
+    endsWithCommand = entry.kind().isCommand();
   }
 
   /** Keeps the answer to a caller until {@link #answer}. */
@@ -63,9 +94,28 @@ public final class StateBatch {
     try {
       commit(stateMachine, position);
     } catch (Throwable e) {
-      throw new NodeFailure(
-          "the state machine failed to end its batch at index " + position.index(), e);
+      if (!failed.contains(last)) {
+        failedBatchWriter.accept(new FailedBatch(first, last));
+      }
+      throw failureOf(e);
     }
+    if (failed.last() > 0 && position.index() >= failed.last()) {
+      failed = FailedBatch.NONE;
+      failedBatchWriter.accept(failed);
+    }
+  }
+
+  private NodeFailure failureOf(Throwable cause) {
+    if (first < last) {
+      return new NodeFailure(
+          "the state machine failed to end its batch of the entries " + first + " to " + last
+              + " (skip none of them before a restart has named one)",
+          cause);
+    }
+    String what = "the state machine failed to end its batch at index " + last;
+    return endsWithCommand && failed.contains(last)
+        ? NodeFailure.ofSuspectCommand(what, cause)
+        : new NodeFailure(what, cause);
   }
 
   /** Lets a state machine commit a batch without commands. */

@@ -19,6 +19,7 @@ import io.quorate.runtime.apply.AppliedVersion;
 import io.quorate.runtime.apply.RestoredState;
 import io.quorate.runtime.apply.ResultCache;
 import io.quorate.runtime.apply.SessionReplay;
+import io.quorate.runtime.context.FailedBatch;
 import io.quorate.runtime.feature.Extensions;
 import io.quorate.runtime.snapshot.SnapshotContent;
 import io.quorate.runtime.storage.FailedCommandListWriter;
@@ -240,7 +241,12 @@ public final class StoredState {
         chosen.isLight());
     Backlog backlog = backlog(start, weight);
     return new RestoredState(
-        start, sessions, new AppliedVersion(settings.stateMachine().version(), start), backlog);
+        start,
+        sessions,
+        new AppliedVersion(settings.stateMachine().version(), start),
+        backlog,
+        FailedBatch.in(resources.storage().facts(group)),
+        batch -> sharedLog.note(group, batch));
   }
 
   private SessionTable restoreSnapshot(SnapshotMetadata snapshot) throws IOException {

@@ -8,6 +8,7 @@ import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.model.HardState;
 import io.quorate.runtime.context.CoreHandle;
+import io.quorate.runtime.context.FailedBatch;
 import io.quorate.runtime.metrics.SyncMeter;
 import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.storage.SharedLog.Urgency;
@@ -30,11 +31,14 @@ import java.util.concurrent.CompletableFuture;
  */
 final class LogWriteWorker implements Workers.Handler<LogWriteWorker.Task> {
   /** A task for the writer. */
-  sealed interface Task permits Write, Closed, Barrier {}
+  sealed interface Task permits Write, BatchNote, Closed, Barrier {}
 
   /** A write of one group. */
   record Write(CoreHandle group, Persist persist, Urgency urgency, boolean guardsFailures)
       implements Task {}
+
+  /** The failed batch that the next start of a group must know. */
+  record BatchNote(GroupId group, FailedBatch batch) implements Task {}
 
   /** The node of a group is closed, and has queued all its writes. */
   record Closed(GroupId group) implements Task {}
@@ -69,6 +73,8 @@ final class LogWriteWorker implements Workers.Handler<LogWriteWorker.Task> {
     for (Task task : tasks) {
       if (task instanceof Write write) {
         writes.add(write);
+      } else if (task instanceof BatchNote note) {
+        store(note);
       }
     }
     write(writes);
@@ -77,6 +83,19 @@ final class LogWriteWorker implements Workers.Handler<LogWriteWorker.Task> {
     writeForClosed(tasks);
     passBarriers(tasks);
     return checkDisk();
+  }
+
+  private synchronized void store(BatchNote note) throws NodeFailure {
+    try {
+      // A slow commit can end after its group was closed and deleted.
+      if (storage.supportsExtensions() && storage.groups().contains(note.group)) {
+        writeAndMeasure(
+            List.of(new LogWrite(note.group, null, null, 0, List.of())),
+            Map.of(note.group, note.batch.replaceIn(storage.facts(note.group))));
+      }
+    } catch (Throwable e) {
+      throw new NodeFailure("writing the log failed", e);
+    }
   }
 
   private void writeForClosed(List<Task> tasks) throws NodeFailure {

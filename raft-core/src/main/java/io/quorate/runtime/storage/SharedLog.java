@@ -6,6 +6,7 @@ import io.quorate.core.api.Input;
 import io.quorate.core.api.StopReason.Remedy;
 import io.quorate.model.GroupId;
 import io.quorate.runtime.context.CoreHandle;
+import io.quorate.runtime.context.FailedBatch;
 import io.quorate.runtime.metrics.SyncMeter;
 import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.worker.NodeFailure;
@@ -105,6 +106,11 @@ public final class SharedLog {
   /** Writes for a node that starts, and waits until the write is durable. */
   public void writeAtStart(LogWrite write) throws IOException {
     startWrites.write(List.of(write));
+  }
+
+  /** Queues a write that replaces the failed batch of a group, if the storage keeps facts. */
+  public void note(GroupId group, FailedBatch batch) {
+    writer.post(new LogWriteWorker.BatchNote(group, batch));
   }
 
   /** Queues the last write of a node whose loop has ended. */

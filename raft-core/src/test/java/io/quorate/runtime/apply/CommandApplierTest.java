@@ -18,6 +18,7 @@ import io.quorate.model.LogEntry;
 import io.quorate.model.RecoveredLog;
 import io.quorate.runtime.SteppedNode;
 import io.quorate.runtime.SteppedWorkers;
+import io.quorate.runtime.context.FailedBatch;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.proposal.PendingProposal;
 import io.quorate.runtime.trigger.SnapshotTrigger;
@@ -52,7 +53,12 @@ class CommandApplierTest {
         new Application<>(stateMachine, codec, clients, null),
         loop,
         new RestoredState(
-            InitialState.of(log), sessions, version, new SnapshotTrigger.Backlog(0, 0, 0, 0)),
+            InitialState.of(log),
+            sessions,
+            version,
+            new SnapshotTrigger.Backlog(0, 0, 0, 0),
+            FailedBatch.NONE,
+            batch -> {}),
         null,
         SteppedNode.A,
         new StateMachineGate());
