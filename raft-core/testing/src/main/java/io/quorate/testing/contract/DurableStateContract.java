@@ -32,7 +32,8 @@ import java.util.concurrent.FutureTask;
  *
  * <p>The checks apply the workload's first 40 commands, which should use the same few keys. Let
  * some of them throw after their first write, if your commands can. Results need {@code equals}. A
- * crash leaves the files as they are, so the checks do not notice a missing fsync.
+ * crash leaves the files as they are, so the checks do not notice a missing fsync. After each crash
+ * they apply the remaining commands, and so find sequences and identity columns that jump.
  */
 public final class DurableStateContract {
   private static final int HALF = 20;
@@ -99,7 +100,7 @@ public final class DurableStateContract {
     var replica = rig.open().commit(HALF);
     replica.machine().sync();
     replica.apply(ALL);
-    rig.assertWhole(replica.reopen(), HALF, replica.committed(), "after onClosed");
+    assertRecovers(rig, replica.reopen(), HALF, replica.committed(), "after onClosed");
   }
 
   private static void crashes(DurableStateRig<?, ?, ?> rig) throws Exception {
@@ -107,9 +108,9 @@ public final class DurableStateContract {
     long synced = 0;
     for (int index = 10; index <= ALL; index += 10) {
       replica.apply(index);
-      rig.assertWhole(rig.open(replica.crash()), synced, replica.committed(), "in a batch");
+      assertRecovers(rig, rig.open(replica.crash()), synced, replica.committed(), "in a batch");
       replica.commit(index);
-      rig.assertWhole(rig.open(replica.crash()), synced, index, "after a batch");
+      assertRecovers(rig, rig.open(replica.crash()), synced, index, "after a batch");
       if (index == HALF) {
         replica.machine().sync();
         synced = index;
@@ -117,7 +118,7 @@ public final class DurableStateContract {
         Path left = replica.crash();
         capture.close();
         var after = rig.open(left);
-        rig.assertWhole(after, synced, index, "after a checkpoint");
+        assertRecovers(rig, after, synced, index, "after a checkpoint");
         DurableStateRig.bytesOf(after.capture());
       }
     }
@@ -133,7 +134,7 @@ public final class DurableStateContract {
     });
     new Thread(sync, "sync").start();
     sync.get();
-    rig.assertWhole(rig.open(replica.crash()), ended, ended, "after a sync in a batch");
+    assertRecovers(rig, rig.open(replica.crash()), ended, ended, "after a sync in a batch");
     rig.assertWhole(replica.commit(ALL), ALL, ALL, "at the end of that batch");
   }
 
@@ -182,7 +183,19 @@ public final class DurableStateContract {
       var after = rig.open(files);
       long index = after.machine().position().index();
       long whole = index == HALF ? HALF : ALL;
-      rig.assertWhole(after, whole, whole, "in a restore");
+      assertRecovers(rig, after, whole, whole, "in a restore");
     }
+  }
+
+  /** Checks a reopened state, and goes on, because only a later command shows a sequence's gap. */
+  private static void assertRecovers(
+      DurableStateRig<?, ?, ?> rig,
+      DurableStateRig<?, ?, ?>.Replica replica,
+      long least,
+      long most,
+      String when)
+      throws Exception {
+    rig.assertWhole(replica, least, most, when);
+    rig.assertContinues(replica, ALL, when);
   }
 }

@@ -144,12 +144,15 @@ final class DurableStateRig<C, R, S extends DurableStateMachine<C, R>> implement
     }
   }
 
+  /** The state and the results of a state machine that has met no fault. */
+  private record Expected(Object state, List<?> results) {}
+
   private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
   private final DurableWorkload<C, R, S> workload;
   private final Path root = Files.createTempDirectory("quorate-contract-");
   private final List<S> open = new ArrayList<>();
-  private final Map<Long, Object> expected = new HashMap<>();
+  private final Map<Long, Expected> expected = new HashMap<>();
   private int directories;
 
   DurableStateRig(DurableWorkload<C, R, S> workload) throws IOException {
@@ -189,15 +192,36 @@ final class DurableStateRig<C, R, S extends DurableStateMachine<C, R>> implement
     assertTrue(
         index >= least && index <= most,
         "the position " + when + " is " + index + ", but must be " + least + " to " + most);
-    if (!expected.containsKey(index)) {
-      Replica reference = open().commit(index);
-      expected.put(index, reference.state());
-      reference.close();
-    }
     assertEquals(
-        requireNonNull(expected.get(index)),
+        expectedAt(index).state,
         replica.state(),
         "the state " + when + ", whose position is " + index);
+  }
+
+  /** Checks that a reopened state goes on to this index like one that was never interrupted. */
+  void assertContinues(DurableStateRig<?, ?, ?>.Replica replica, long last, String when)
+      throws Exception {
+    replica.applied = replica.machine().position().index();
+    if (replica.applied == last) {
+      return;
+    }
+    int earlier = expectedAt(replica.applied).results.size();
+    String what = " after a restart " + when + " and the commands " + (replica.applied + 1) + " to "
+        + last + " (sequences and identity columns can jump at a restart)";
+    replica.commit(last);
+    Expected end = expectedAt(last);
+    assertEquals(end.state, replica.state(), "the state" + what);
+    assertEquals(
+        end.results.subList(earlier, end.results.size()), replica.results(), "the results" + what);
+  }
+
+  private Expected expectedAt(long index) throws Exception {
+    if (!expected.containsKey(index)) {
+      Replica reference = open().commit(index);
+      expected.put(index, new Expected(reference.state(), reference.results()));
+      reference.close();
+    }
+    return requireNonNull(expected.get(index));
   }
 
   @Override

@@ -34,7 +34,9 @@ class DurableStateContractTest {
     WRITES_EACH_COMMAND,
     COMMITS_IN_SYNC,
     CAPTURES_LATE,
-    RESTORES_IN_PLACE
+    RESTORES_IN_PLACE,
+    SEQUENCE_JUMPS_IN_STATE,
+    SEQUENCE_JUMPS_IN_RESULT
   }
 
   /** A sum in a file, with its position. A negative command throws after its write. */
@@ -45,9 +47,14 @@ class DurableStateContractTest {
     private long open;
     private StatePosition position = StatePosition.NONE;
 
+    /** The numbers that a sequence has reserved, and loses in a crash. */
+    private final long jump;
+
     Sum(Path directory, Mistake mistake) throws IOException {
       this.file = directory.resolve("sum");
       this.mistake = mistake;
+      this.jump = Files.exists(directory.resolve("open")) ? 32 : 0;
+      Files.writeString(directory.resolve("open"), "");
       if (Files.exists(file)) {
         load(Files.readAllBytes(file));
       }
@@ -81,12 +88,15 @@ class DurableStateContractTest {
     @Override
     public Long apply(Entry<Long> entry) {
       long before = open;
-      open += entry.command();
+      open += entry.command() + (mistake == Mistake.SEQUENCE_JUMPS_IN_STATE ? jump : 0);
       if (entry.command() < 0) {
         open = mistake == Mistake.NO_SAVEPOINT ? open : before;
         throw new IllegalArgumentException("negative");
       }
       writeIf(Mistake.WRITES_EACH_COMMAND);
+      if (mistake == Mistake.SEQUENCE_JUMPS_IN_RESULT) {
+        return before + jump;
+      }
       return mistake == Mistake.READS_ONLY_COMMITS ? committed : before;
     }
 
@@ -128,7 +138,8 @@ class DurableStateContractTest {
     }
 
     @Override
-    public void onClosed() {
+    public void onClosed() throws IOException {
+      Files.delete(file.resolveSibling("open"));
       writeIf(Mistake.COMMITS_AT_CLOSE);
     }
   }
@@ -184,6 +195,9 @@ class DurableStateContractTest {
     "NO_SAVEPOINT, command that throws",
     "COMMITS_AT_CLOSE, drops an open batch",
     "WRITES_EACH_COMMAND, crash at any step",
+    "SEQUENCE_JUMPS_IN_STATE, crash at any step",
+    "SEQUENCE_JUMPS_IN_STATE, crash in a restore",
+    "SEQUENCE_JUMPS_IN_RESULT, crash at any step",
     "COMMITS_IN_SYNC, syncs beside",
     "CAPTURES_LATE, captures one moment",
     "RESTORES_IN_PLACE, snapshot is damaged",
