@@ -9,14 +9,26 @@ import io.quorate.RaftNode;
 import io.quorate.RaftStatus;
 import io.quorate.StateMachine;
 import io.quorate.StatePosition;
+import io.quorate.model.ClusterConfiguration;
+import io.quorate.model.CommandOutcome;
+import io.quorate.model.EntryKind;
+import io.quorate.model.GroupId;
+import io.quorate.model.LogEntry;
 import io.quorate.model.NodeId;
+import io.quorate.model.RecoveredLog;
+import io.quorate.session.KeyedCommand;
+import io.quorate.spi.LogStorage;
 import io.quorate.testing.files.FileTrees;
 import io.quorate.testing.state.StateMachineCheck;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * A run of {@link TestCluster#checkStateMachine}, which gives the check the log and the servers.
@@ -30,6 +42,7 @@ final class ClusterCheck<C, R, S extends StateMachine<C, R>> {
   private final ServerSettings<C, R, S> release;
   private final StateMachineCheck<C, R> check;
   private final List<Path> directories = new ArrayList<>();
+  private boolean isCompacted;
 
   ClusterCheck(TestCluster<C, R, S> cluster, TestServers<C, R, S> servers) {
     this.cluster = cluster;
@@ -45,11 +58,13 @@ final class ClusterCheck<C, R, S extends StateMachine<C, R>> {
     cluster.settle();
     S machine = servers.stateMachine(source);
     RaftStatus status = servers.node(source).status();
+    boolean canReplay = !StateMachineCheck.isOnDisk(machine) || release.onDisk() != null;
     try {
-      if (StateMachineCheck.isOnDisk(machine) && release.onDisk() == null) {
+      if (!canReplay) {
         check.note("the replay and the snapshots of a state on disk need TestCluster.startOnDisk");
       } else {
         check.replay(commands);
+        check.replayFailed(commands, failedCommands());
         check.restoreFrom(
             machine,
             machine instanceof DurableStateMachine<?, ?> durable
@@ -67,6 +82,9 @@ final class ClusterCheck<C, R, S extends StateMachine<C, R>> {
         } else {
           check.note(id + " is down");
         }
+      }
+      if (canReplay) {
+        check.replayInNextSecond(commands);
       }
       return check.notes();
     } catch (Exception e) {
@@ -91,6 +109,45 @@ final class ClusterCheck<C, R, S extends StateMachine<C, R>> {
     return onDisk.opener().open(directory);
   }
 
+  /** Reads the commands that count as failed from the log, because the change feed omits them. */
+  private List<Entry<C>> failedCommands() throws IOException {
+    LogStorage log = servers.log(source);
+    RecoveredLog outline = log.recover(GroupId.FIRST).orElseThrow();
+    if (isCompacted || outline.base().lastIncluded().index() > 0) {
+      return List.of();
+    }
+    SortedMap<Long, Entry<C>> failed = new TreeMap<>();
+    for (LogEntry control : outline.controlEntries()) {
+      CommandOutcome outcome =
+          control.kind() == EntryKind.OUTCOME ? CommandOutcome.fromBytes(control.payload()) : null;
+      if (outcome != null && outcome.failed()) {
+        long index = outcome.index();
+        LogEntry entry = log.entries(GroupId.FIRST, index, index, 1).get(0);
+        int version = versionAt(outline, index);
+        try {
+          C command = release.codec().decode(KeyedCommand.commandIn(entry));
+          failed.put(
+              index,
+              new Entry<>(
+                  index, entry.term(), Instant.ofEpochMilli(entry.time()), command, version));
+        } catch (RuntimeException e) {
+          // The command has failed in the codec, so no state machine has got it.
+        }
+      }
+    }
+    return List.copyOf(failed.values());
+  }
+
+  private static int versionAt(RecoveredLog log, long index) {
+    ClusterConfiguration configuration = log.base().configuration();
+    for (LogEntry entry : log.controlEntries()) {
+      if (entry.kind() == EntryKind.CONFIGURATION && entry.index() < index) {
+        configuration = ClusterConfiguration.fromBytes(entry.payload());
+      }
+    }
+    return configuration.version();
+  }
+
   private List<Entry<C>> commands() {
     RaftNode<C, R> node = servers.node(source);
     long last = node.status().lastApplied();
@@ -102,6 +159,7 @@ final class ClusterCheck<C, R, S extends StateMachine<C, R>> {
         commands.addAll(changes.entries());
         next = Math.max(next + 1, changes.next());
       } catch (CompactedException e) {
+        isCompacted = true;
         check.note("the log is compacted, so no command was replayed");
         return List.of();
       }

@@ -316,17 +316,19 @@ public final class TestCluster<C, R, S extends StateMachine<C, R>> implements Au
    * <ul>
    *   <li>a state or a result that depends on the wall clock or on random numbers,
    *   <li>a field that the snapshot lacks, or that {@code restore} does not clear,
+   *   <li>a command that changes the state and then throws,
    *   <li>a capture that later commands change.
    * </ul>
    *
    * <p>States are compared by their {@linkplain StateMachine#digest digests}. A state in memory
    * without a digest is compared by all fields that are neither static nor transient. The order of
-   * maps and sets does not count.
+   * maps and sets does not count. Protobuf messages are compared with {@code equals}, and a
+   * difference inside a library's mapper or connection is only returned.
    *
    * <p>The replay calls your supplier or opener, and repeats the side effects of {@code apply}. Its
-   * replicas are a millisecond apart, so it misses a clock that is rounded to seconds or only
-   * compared with a deadline. It tries snapshots at up to 200 commands, or 8 for a state on disk.
-   * If the log is compacted, it checks only the present state.
+   * last run waits for the next second of the wall clock, so it misses a clock that is coarser or
+   * only compared with a deadline. It tries snapshots at up to 200 commands, or 8 for a state on
+   * disk. If the log is compacted, it checks only the present state.
    *
    * @return what could not be compared and why, such as a field that differs although the digests
    *     are equal. Each line is also logged as a warning. The texts are for people, and can change.

@@ -212,6 +212,11 @@ final class TestServers<C, R, S extends StateMachine<C, R>> {
     return running(id).node;
   }
 
+  /** Returns the log of a running server, only for reading. */
+  MemoryLogStorage log(NodeId id) {
+    return running(id).storage;
+  }
+
   S stateMachine(NodeId id) {
     return running(id).stateMachine;
   }

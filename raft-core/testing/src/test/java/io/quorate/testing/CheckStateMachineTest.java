@@ -5,22 +5,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.Codec;
+import io.quorate.CommandFailedException;
 import io.quorate.Entry;
 import io.quorate.RaftConfig;
 import io.quorate.SnapshotPolicy;
 import io.quorate.StateMachine;
+import io.quorate.TimedStateMachine;
 import io.quorate.text.SafeLogger;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,7 +35,10 @@ class CheckStateMachineTest {
   enum Bug {
     NONE(""),
     CLOCK("two replicas differ.*changedAt"),
+    CLOCK_IN_SECONDS("two replicas differ.*changedAt"),
+    LATE_THROW("entry \\d+ \\(-1\\) changes the state before it throws.*jobs"),
     RANDOM_RESULT("different result"),
+    SECONDS_IN_RESULT("different result"),
     MISSING_FIELD("after the restore.*changedAt"),
     LIVE_CAPTURE("a capture differs.*jobs"),
     MERGING_RESTORE("replaces an earlier state.*jobs");
@@ -54,11 +62,25 @@ class CheckStateMachineTest {
 
     @Override
     public Long apply(Entry<Long> entry) {
-      changedAt = bug == Bug.CLOCK ? System.currentTimeMillis() : entry.time().toEpochMilli();
+      if (entry.command() < 0) {
+        if (bug == Bug.LATE_THROW) {
+          jobs.add(99L);
+        }
+        throw new IllegalArgumentException("negative");
+      }
+      changedAt = switch (bug) {
+        case CLOCK -> System.currentTimeMillis();
+        case CLOCK_IN_SECONDS -> System.currentTimeMillis() / 1000;
+        default -> entry.time().toEpochMilli();
+      };
       if (!jobs.remove(entry.command())) {
         jobs.add(entry.command());
       }
-      return bug == Bug.RANDOM_RESULT ? System.nanoTime() : jobs.size();
+      return switch (bug) {
+        case RANDOM_RESULT -> System.nanoTime();
+        case SECONDS_IN_RESULT -> System.currentTimeMillis() / 1000;
+        default -> (long) jobs.size();
+      };
     }
 
     @Override
@@ -124,6 +146,7 @@ class CheckStateMachineTest {
   private static List<String> check(Supplier<StateMachine<Long, Long>> machines) {
     try (var cluster = TestCluster.start(3, 42, machines, Codec.int64())) {
       List.of(1L, 17L, 1L, 17L).forEach(cluster::propose);
+      assertThatThrownBy(() -> cluster.propose(-1L)).isInstanceOf(CommandFailedException.class);
       return cluster.checkStateMachine();
     }
   }
@@ -140,6 +163,34 @@ class CheckStateMachineTest {
   void passesCorrectStateMachines() {
     assertThat(check(() -> new Jobs(Bug.NONE))).isEmpty();
     assertThat(check(() -> new DigestedJobs(Bug.NONE))).isEmpty();
+  }
+
+  /** Jobs that expire after a second. Their timer changes the state before a failed command. */
+  private static final class ExpiringJobs extends Jobs implements TimedStateMachine<Long, Long> {
+    ExpiringJobs() {
+      super(Bug.NONE);
+    }
+
+    @Override
+    public @Nullable Instant nextDeadline() {
+      return jobs.isEmpty() ? null : Instant.ofEpochMilli(changedAt + 1000);
+    }
+
+    @Override
+    public void onTime(Instant now) {
+      jobs.clear();
+      changedAt = now.toEpochMilli();
+    }
+  }
+
+  @Test
+  void blamesNoFailedCommandForATimer() {
+    try (var cluster = TestCluster.start(3, 42, ExpiringJobs::new, Codec.int64())) {
+      cluster.propose(1L);
+      cluster.advance(Duration.ofSeconds(3));
+      assertThatThrownBy(() -> cluster.propose(-1L)).isInstanceOf(CommandFailedException.class);
+      assertThat(cluster.checkStateMachine()).isEmpty();
+    }
   }
 
   @Test

@@ -34,6 +34,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A comparison of two objects by reflection, which finds the first field that differs. It ignores
  * static and transient fields, and the order of maps and sets.
+ *
+ * <p>If the fields differ, a second pass excuses caches and the insides of {@link Libraries}. It
+ * does not trust the application's own {@code equals}, because an entity often compares only its
+ * id.
  */
 public final class FieldComparison {
   private static final int MAX_DEPTH = 200;
@@ -46,7 +50,23 @@ public final class FieldComparison {
   private final IdentityHashMap<Object, Object> pairs = new IdentityHashMap<>();
 
   private final Deque<Field> fields = new ArrayDeque<>();
+  private final Libraries libraries;
   private int depth;
+
+  /** The first pass has found a difference. An excuse there could match the wrong set elements. */
+  private boolean isExcusing;
+
+  /** The comparison is below an object of a library, which is judged as a whole. */
+  private boolean isInLibrary;
+
+  public FieldComparison() {
+    this(FieldComparison.class);
+  }
+
+  /** Creates a comparison for the application that has this class. */
+  FieldComparison(Class<?> application) {
+    libraries = new Libraries(application);
+  }
 
   /**
    * A place at which two objects differ.
@@ -68,6 +88,14 @@ public final class FieldComparison {
 
   /** Returns the first difference, if there is one. */
   public Optional<Difference> between(@Nullable Object first, @Nullable Object second) {
+    Set<String> noted = Set.copyOf(unreadable);
+    isExcusing = false;
+    pairs.clear();
+    if (compare(first, second).isEmpty()) {
+      return Optional.empty();
+    }
+    unreadable.retainAll(noted);
+    isExcusing = true;
     pairs.clear();
     return compare(first, second);
   }
@@ -89,7 +117,11 @@ public final class FieldComparison {
 
   private Optional<Difference> compare(@Nullable Object a, @Nullable Object b) {
     if (a == null || b == null) {
-      return byEquals(a, b);
+      // A mapper or a statement may be created at its first use.
+      Object present = a == null ? b : a;
+      return present != null && isExcusable(present) && isTool(present)
+          ? skipLibrary(present)
+          : byEquals(a, b);
     }
     if (a == b || pairs.get(a) == b) {
       return Optional.empty();
@@ -99,7 +131,12 @@ public final class FieldComparison {
     }
     pairs.put(a, b);
     depth++;
-    Optional<Difference> found = byType(a, b);
+    Optional<Difference> found;
+    try {
+      found = byType(a, b);
+    } catch (RuntimeException | LinkageError e) {
+      found = skip("cannot be read: " + e.getClass().getName());
+    }
     depth--;
     found.ifPresent(any -> pairs.remove(a));
     return found;
@@ -138,7 +175,61 @@ public final class FieldComparison {
           ? Optional.empty()
           : inOrder(a, b);
     }
-    return isOfJdk(type) ? asValue(a, b) : byFields(a, b);
+    if (isOfJdk(type) || (isExcusing && Libraries.isOfProtobuf(type) && hasEquals(a))) {
+      return asValue(a, b);
+    }
+    if (isExcusing && !isInLibrary) {
+      fillHashCaches(a, b);
+    }
+    return isExcusable(a) ? inLibrary(a, b) : byFields(a, b);
+  }
+
+  private static void fillHashCaches(Object a, Object b) {
+    try {
+      int unused = Objects.hash(a, b);
+    } catch (RuntimeException | StackOverflowError e) {
+      // An object that is never hashed may be part of a cycle. Its fields still count.
+    }
+  }
+
+  private boolean isExcusable(Object value) {
+    return isExcusing
+        && !isInLibrary
+        && (libraries.contain(value.getClass()) || Libraries.isOfProtobuf(value.getClass()));
+  }
+
+  /** Returns whether an object of a library is no value, but a mapper, a connection or the like. */
+  private static boolean isTool(Object value) {
+    return value instanceof AutoCloseable || !hasEquals(value);
+  }
+
+  /** Keeps a difference only if equals confirms it, or if it is in a field of the application. */
+  private Optional<Difference> inLibrary(Object a, Object b) {
+    Set<String> noted = Set.copyOf(unreadable);
+    Optional<Difference> found;
+    isInLibrary = true;
+    try {
+      found = byFields(a, b);
+    } finally {
+      isInLibrary = false;
+    }
+    Field field = found.map(Difference::field).orElse(null);
+    if (field == null
+        || (!isTool(a) && (!libraries.contain(field.getDeclaringClass()) || !a.equals(b)))) {
+      return found;
+    }
+    unreadable.retainAll(noted);
+    return skipLibrary(a);
+  }
+
+  private Optional<Difference> skipLibrary(Object value) {
+    return skip("differs in a " + value.getClass().getName() + ", whose fields may be no state");
+  }
+
+  private static boolean hasEquals(Object value) {
+    return Arrays.stream(value.getClass().getMethods())
+        .anyMatch(method ->
+            method.getName().equals("equals") && method.getDeclaringClass() != Object.class);
   }
 
   /** Notes what equal elements do not show of a map or a collection. */
@@ -171,10 +262,7 @@ public final class FieldComparison {
         || a.getClass().getPackageName().equals("java.util.concurrent.atomic")) {
       return byEquals(a.toString(), b.toString());
     }
-    boolean hasEquals = Arrays.stream(a.getClass().getMethods())
-        .anyMatch(method ->
-            method.getName().equals("equals") && method.getDeclaringClass() != Object.class);
-    return hasEquals
+    return hasEquals(a)
         ? differ(a, b)
         : skip("is a " + a.getClass().getName()
             + ", which has no equals and whose module is not open");
@@ -190,8 +278,12 @@ public final class FieldComparison {
           return asValue(a, b);
         }
         fields.push(field);
-        Optional<Difference> found = compare(read(field, a), read(field, b));
-        fields.pop();
+        Optional<Difference> found;
+        try {
+          found = compare(read(field, a), read(field, b));
+        } finally {
+          fields.pop();
+        }
         if (found.isPresent()) {
           return found.map(difference -> difference.below(field.getName()));
         }
@@ -290,7 +382,12 @@ public final class FieldComparison {
 
   /** Returns the beginning of the text of a value. */
   public static String textOf(@Nullable Object value) {
-    String text = String.valueOf(value);
+    String text;
+    try {
+      text = String.valueOf(value);
+    } catch (RuntimeException e) {
+      text = "a value whose toString fails"; // That must not hide a difference.
+    }
     return text.length() > MAX_TEXT ? text.substring(0, MAX_TEXT) + "..." : text;
   }
 }

@@ -10,6 +10,8 @@ import io.quorate.runtime.apply.Timers;
 import java.io.ByteArrayInputStream;
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A state machine outside any server, which gets the calls that a server would make. */
@@ -30,6 +32,10 @@ final class Specimen<C, R> implements Closeable {
     return StatePosition.of("check", entry.index() - 1, entry.term(), entry.version());
   }
 
+  static StatePosition after(Entry<?> entry) {
+    return StatePosition.of("check", entry.index(), entry.term(), entry.version());
+  }
+
   /** Fires the timers that are due, applies a copy of the command, and returns the outcome. */
   @Nullable
   Object apply(Entry<C> entry) throws Exception {
@@ -42,8 +48,39 @@ final class Specimen<C, R> implements Closeable {
     } catch (RuntimeException e) {
       outcome = new Thrown(e.getClass().getName());
     }
-    endBatch(StatePosition.of("check", entry.index(), entry.term(), entry.version()));
+    endBatch(after(entry));
     return outcome;
+  }
+
+  List<@Nullable Object> applyAll(List<Entry<C>> entries) throws Exception {
+    List<@Nullable Object> outcomes = new ArrayList<>();
+    for (Entry<C> entry : entries) {
+      outcomes.add(apply(entry));
+    }
+    return outcomes;
+  }
+
+  /** Applies a command that counts as failed, and returns whether it is refused again. */
+  boolean refuses(Entry<C> entry) throws Exception {
+    new Timers(machine).advanceTo(entry.time().toEpochMilli());
+    try {
+      machine.apply(entry);
+      return false;
+    } catch (Error e) {
+      return false; // A command that stops its server may leave any state.
+    } catch (Exception e) {
+      if (machine.isFaultOfServer(e)) {
+        return false;
+      }
+    }
+    endBatch(after(entry));
+    return true;
+  }
+
+  /** Passes a failed command as a server does that knows its outcome. */
+  void leaveOut(Entry<C> entry) throws Exception {
+    new Timers(machine).advanceTo(entry.time().toEpochMilli());
+    endBatch(after(entry));
   }
 
   void restore(byte[] snapshot, StatePosition position) throws Exception {

@@ -18,11 +18,17 @@ import org.jspecify.annotations.Nullable;
  * of its state, so the fields decide only if there is none.
  */
 final class StateComparison {
-  private final FieldComparison fields = new FieldComparison();
+  private final Class<?> application;
+  private final FieldComparison fields;
   private final Set<String> notes = new LinkedHashSet<>();
 
   /** Some states have the digest 0, so one answer does not show that there is no digest. */
   private boolean hasDigest;
+
+  StateComparison(Class<?> application) {
+    this.application = application;
+    this.fields = new FieldComparison(application);
+  }
 
   static boolean isOnDisk(StateMachine<?, ?> machine) {
     return machine instanceof DurableStateMachine
@@ -67,7 +73,7 @@ final class StateComparison {
 
   void requireEqualResults(
       @Nullable Object one, @Nullable Object other, String problem, String advice) {
-    FieldComparison results = new FieldComparison();
+    FieldComparison results = new FieldComparison(application);
     Optional<Difference> difference =
         Objects.equals(one, other) ? Optional.empty() : results.between(one, other);
     notes.addAll(results.unreadable());

@@ -45,7 +45,7 @@ public final class StateMachineCheck<C, R> {
 
   private final Callable<? extends StateMachine<C, R>> machines;
   private final Codec<C> codec;
-  private final StateComparison states = new StateComparison();
+  private final StateComparison states;
 
   /**
    * Creates a check.
@@ -57,6 +57,7 @@ public final class StateMachineCheck<C, R> {
       Callable<? extends StateMachine<C, R>> machines, Codec<C> codec, StateMachine<C, R> sample) {
     this.machines = machines;
     this.codec = codec;
+    this.states = new StateComparison(sample.getClass());
     states.lookForDigest(sample);
     if (isOnDisk(sample) && !states.hasDigest()) {
       note("the states are on disk, and have no digest()");
@@ -109,6 +110,71 @@ public final class StateMachineCheck<C, R> {
         states.requireEqual(
             original.machine, twin.machine, "two replicas differ after the replay", DETERMINISM);
         fireNextTimer(original, twin);
+      }
+    }
+  }
+
+  /**
+   * Gives the failed commands to only one of two state machines, because a restarted server leaves
+   * them out. Ends at a command that is not refused again, as after the repair of a release.
+   */
+  public void replayFailed(List<Entry<C>> applied, List<Entry<C>> failed) throws Exception {
+    if (failed.isEmpty()) {
+      return;
+    }
+    try (Specimen<C, R> trying = create();
+        Specimen<C, R> restarted = create()) {
+      states.calibrate(restarted.machine, trying.machine);
+      int next = 0;
+      for (Entry<C> entry : failed) {
+        for (; next < applied.size() && applied.get(next).index() < entry.index(); next++) {
+          applyToTwin(applied.get(next), trying.apply(applied.get(next)), restarted);
+        }
+        states.requireEqual(
+            restarted.machine,
+            trying.machine,
+            "two replicas differ before " + nameOf(entry),
+            DETERMINISM);
+        if (!trying.refuses(entry)) {
+          return;
+        }
+        restarted.leaveOut(entry);
+        states.requireEqual(
+            restarted.machine,
+            trying.machine,
+            nameOf(entry) + " changes the state before it throws",
+            "apply may throw only before it changes the state, because a restarted server leaves the command out.");
+      }
+    }
+  }
+
+  /** Applies the commands to two state machines in different seconds of the wall clock. */
+  public void replayInNextSecond(List<Entry<C>> entries) throws Exception {
+    if (entries.isEmpty()) {
+      return;
+    }
+    try (Specimen<C, R> early = create();
+        Specimen<C, R> late = create()) {
+      states.calibrate(early.machine, late.machine);
+      // A result may be a view of the state, so both must have reached the end for the comparison.
+      List<@Nullable Object> first = early.applyAll(entries);
+      awaitNext(1000);
+      List<@Nullable Object> second = late.applyAll(entries);
+      requireTwins(
+          early,
+          late,
+          Specimen.after(entries.get(entries.size() - 1)),
+          "two replicas differ if they apply the commands a second apart");
+      for (int i = 0; i < entries.size(); i++) {
+        try {
+          states.requireEqualResults(
+              first.get(i),
+              second.get(i),
+              "a second later, a replica gives a different result for " + nameOf(entries.get(i)),
+              DETERMINISM);
+        } catch (RuntimeException e) {
+          // A later command has invalidated this view. The first replay has compared it.
+        }
       }
     }
   }
@@ -276,9 +342,14 @@ public final class StateMachineCheck<C, R> {
   }
 
   private static void awaitNextMillisecond() {
-    long now = System.currentTimeMillis();
-    while (System.currentTimeMillis() == now) {
-      LockSupport.parkNanos(200_000);
+    awaitNext(1);
+  }
+
+  /** Waits until a wall clock with this resolution shows another time. */
+  private static void awaitNext(long unitMillis) {
+    long now = System.currentTimeMillis() / unitMillis;
+    while (System.currentTimeMillis() / unitMillis == now) {
+      LockSupport.parkNanos(Math.min(unitMillis, 50) * 200_000);
     }
   }
 }

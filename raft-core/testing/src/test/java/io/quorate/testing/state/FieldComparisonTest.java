@@ -63,6 +63,56 @@ class FieldComparisonTest {
     assertThat(comparison.unreadable()).singleElement().asString().endsWith("in another order");
   }
 
+  /** An entity that compares only its id, and caches its hash code. */
+  static final class Entity {
+    final int id;
+    int hash;
+    final String name;
+
+    Entity(int id, String name) {
+      this.id = id;
+      this.name = name;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Entity entity && entity.id == id;
+    }
+
+    @Override
+    public int hashCode() {
+      hash = hash == 0 ? 31 * id : hash;
+      return hash;
+    }
+  }
+
+  @Test
+  void ignoresACachedHashCodeButNoOtherFieldThatEqualsOmits() {
+    Entity hashed = new Entity(1, "ann");
+    assertThat(hashed.hashCode()).isNotZero();
+    assertThat(comparison.between(hashed, new Entity(1, "ann"))).isEmpty();
+    assertThat(comparison.between(hashed, new Entity(1, "bob")).orElseThrow())
+        .hasToString("name is bob instead of ann");
+    assertThat(comparison.unreadable()).isEmpty();
+  }
+
+  private static List<Object> unreadableList() {
+    List<Object> list = new ArrayList<>();
+    List<Object> stale = list.subList(0, 0);
+    list.add(1);
+    return stale;
+  }
+
+  @Test
+  void notesAnExceptionAndGoesOn() {
+    assertThat(comparison
+            .between(new Node(unreadableList(), 1), new Node(unreadableList(), 2))
+            .orElseThrow())
+        .hasToString("parts[1] is 2 instead of 1");
+    assertThat(comparison.unreadable())
+        .containsExactly("Node.parts cannot be read: java.util.ConcurrentModificationException");
+  }
+
   @Test
   void namesWhatItCannotRead() {
     assertThat(comparison.between(new Node(new Random(1)), new Node(new Random(2))))
