@@ -64,7 +64,8 @@ import java.util.Set;
  * <h2>Migration</h2>
  *
  * Seeds must begin with empty databases. Bring existing data in with {@link Recovery#importState}.
- * A member that joins later with an empty log gets a snapshot first.
+ * A member that joins later with an empty log gets a snapshot first; see
+ * {@link SnapshotPolicy.Builder#joinBySnapshot}.
  *
  * <p>To move from {@code lastApplied()} to this interface, move the files into
  * {@link StateDirectory#current}, and return {@link StatePosition#ofIndex} from {@link #position}
