@@ -70,6 +70,8 @@
     <protoc.version>3.25.0</protoc.version>
     <!-- Programs that keep their state in RocksDB share this version, and earlier releases must open its files. -->
     <rocksdb.version>11.8.1</rocksdb.version>
+    <!-- Replicas must run the same SQL alike, so name each update in the changelog. -->
+    <sqlite.version>3.53.4.0</sqlite.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <micrometer.version>1.18.1</micrometer.version>
     <spring-boot-3.version>3.5.16</spring-boot-3.version>
@@ -133,6 +135,11 @@
       <dependency>
         <groupId>io.quorate</groupId>
         <artifactId>raft-structures</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>raft-sqlite</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -549,6 +556,7 @@
         <module>raft-core/bom</module>
         <module>raft-core/micrometer</module>
         <module>raft-core/structures</module>
+        <module>raft-core/sqlite</module>
         <module>raft-transport-netty/cli</module>
         <module>raft-transport-netty/spring-boot-starter</module>
         <module>raft-storage-rocksdb</module>

@@ -181,9 +181,8 @@
           <scope>provided</scope>
         </dependency>
         <dependency>
-          <groupId>org.xerial</groupId>
-          <artifactId>sqlite-jdbc</artifactId>
-          <version>3.53.4.0</version>
+          <groupId>io.quorate</groupId>
+          <artifactId>raft-sqlite</artifactId>
           <scope>test</scope>
         </dependency>
       </dependencies>

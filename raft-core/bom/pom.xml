@@ -63,6 +63,11 @@
       </dependency>
       <dependency>
         <groupId>io.quorate</groupId>
+        <artifactId>raft-sqlite</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
         <artifactId>raft-transport-netty</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -24,6 +24,7 @@ class PublishedPomsTest {
       "raft-testing",
       "raft-micrometer",
       "raft-structures",
+      "raft-sqlite",
       "raft-transport-netty",
       "raft-storage-rocksdb",
       "quorate-cli",

@@ -20,7 +20,7 @@ enum Database {
       RocksStore store = new RocksStore(directory);
       return new Store(store, store::get);
     }
-    SqliteStore store = new SqliteStore(directory);
+    SqlKeyValues store = new SqlKeyValues(directory);
     return new Store(store, store::get);
   }
 }

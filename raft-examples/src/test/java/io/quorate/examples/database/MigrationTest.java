@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.examples.database;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Codec;
@@ -19,7 +20,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.DriverManager;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +29,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.RocksDB;
 
 /** The steps with which the manual brings existing data into a cluster. */
 @Tag("slow")
@@ -90,19 +91,17 @@ class MigrationTest {
   @Test
   @DisplayName("the rows of a single database reach all servers")
   void database() throws Exception {
-    Path copy = Files.createDirectories(home.resolve("import/current")).resolve("kv.db");
-    try (var connection = DriverManager.getConnection("jdbc:sqlite:" + copy);
-        var statement = connection.createStatement()) {
-      statement.execute("CREATE TABLE kv (key TEXT PRIMARY KEY, value TEXT)");
-      statement.execute("INSERT INTO kv VALUES ('colour', 'red')");
+    Path copy = Files.createDirectories(home.resolve("import/current"));
+    try (RocksDB old = RocksDB.open(copy.toString())) {
+      old.put("colour".getBytes(UTF_8), "red".getBytes(UTF_8));
     }
 
-    var store = new SqliteStore(home.resolve("import")); // opens import/current/kv.db
+    var store = new RocksStore(home.resolve("import")); // opens import/current
     Recovery.importState(store, home.resolve("state.backup"));
     store.onClosed();
 
     for (NodeId id : new TreeSet<>(SEEDS.keySet())) {
-      var replica = new SqliteStore(home.resolve("state-" + id));
+      var replica = new RocksStore(home.resolve("state-" + id));
       var node = start(id, RaftNode.builder(replica, Change.CODEC));
       assertThat(node.read(() -> replica.get("colour")).join()).isEqualTo("red");
     }

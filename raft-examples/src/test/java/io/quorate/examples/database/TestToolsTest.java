@@ -4,12 +4,10 @@ package io.quorate.examples.database;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import io.quorate.Codec;
 import io.quorate.RaftConfig;
 import io.quorate.SnapshotPolicy;
 import io.quorate.examples.CodeBlocks;
 import io.quorate.model.NodeId;
-import io.quorate.testing.DurableWorkload;
 import io.quorate.testing.Simulation;
 import io.quorate.testing.SimulationReport;
 import io.quorate.testing.TestCluster;
@@ -19,7 +17,6 @@ import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DynamicTest;
@@ -28,40 +25,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Both stores under the test tools, with real files. */
+/** The store under the test tools, with real files. */
 class TestToolsTest {
-  private static final class OnSqlite
-      implements DurableWorkload<List<Change>, String, SqliteStore> {
-    @Override
-    public SqliteStore open(Path directory) throws IOException {
-      return new SqliteStore(directory);
-    }
-
-    @Override
-    public Codec<List<Change>> codec() {
-      return Change.CODEC;
-    }
-
-    @Override
-    public List<Change> command(RandomGenerator random, long number) {
-      return new StoreWorkload().command(random, number);
-    }
-
-    @Override
-    public Object digest(SqliteStore store) {
-      return Stream.of("a", "b", "text").map(store::get).toList();
-    }
-  }
-
   @TestFactory
   Stream<DynamicTest> rocksDbKeepsTheContract() {
     return DurableStateContract.checks(new StoreWorkload()).stream()
-        .map(check -> dynamicTest(check.name(), check.body()::run));
-  }
-
-  @TestFactory
-  Stream<DynamicTest> sqliteKeepsTheContract() {
-    return DurableStateContract.checks(new OnSqlite()).stream()
         .map(check -> dynamicTest(check.name(), check.body()::run));
   }
 
@@ -96,7 +64,6 @@ class TestToolsTest {
   @DisplayName("the guide shows the code of this package")
   void guide() throws IOException {
     String code = CodeBlocks.codeOf("src/main/java/io/quorate/examples/database/RocksStore.java")
-        + CodeBlocks.codeOf("src/test/java/io/quorate/examples/database/SqliteStore.java")
         + CodeBlocks.codeOf("src/test/java/io/quorate/examples/database/StoreWorkload.java")
         + CodeBlocks.codeOf("src/test/java/io/quorate/examples/database/TestToolsTest.java");
     assertThat(CodeBlocks.shownBy("docs/use/databases.md").stream()

@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.sqlite;
+
+import io.quorate.Entry;
+import io.quorate.StateMachine;
+import io.quorate.StatePosition;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import org.sqlite.SQLiteConnection;
+import org.sqlite.SQLiteLimits;
+
+/** The connection that writes. A batch is a transaction, and each command is a savepoint in it. */
+final class CommandRunner implements AutoCloseable {
+  /** The limit for a row or a value, which the digest and the functions copy into the heap. */
+  static final int MAX_ROW_BYTES = 64 << 20;
+
+  private static final int OLDEST_MINOR_VERSION = 46;
+
+  private final ErrorLatch errors = new ErrorLatch();
+  private final SQLiteConnection db;
+  private final WriteAheadLog log;
+  private final EntryFunctions functions;
+  private final DateFunctions dates;
+  private final RowDigest rows;
+  private final StatementCache statements;
+  private final Schema schema;
+  private final PreparedStatement save;
+  private final PreparedStatement changeNothing;
+  private final PreparedStatement savepoint;
+  private final PreparedStatement undo;
+  private final PreparedStatement release;
+  private volatile StatePosition position;
+  private volatile long digest;
+
+  static CommandRunner open(Path file, SqliteStateMachine.Digest choice) throws IOException {
+    try {
+      SQLiteConnection db = Sqlite.open(file);
+      try {
+        return new CommandRunner(db, file, choice);
+      } catch (SQLException | IOException | RuntimeException e) {
+        Sqlite.closeAfter(e, db);
+        throw e;
+      }
+    } catch (SQLException | IllegalArgumentException e) {
+      throw new IOException(file + " cannot be opened: " + e.getMessage(), e);
+    }
+  }
+
+  private CommandRunner(SQLiteConnection db, Path file, SqliteStateMachine.Digest choice)
+      throws SQLException, IOException {
+    this.db = db;
+    if (db.getMetaData().getDatabaseMinorVersion() < OLDEST_MINOR_VERSION) {
+      throw new SQLException("sqlite-jdbc has the version " + db.libversion() + ", but 3."
+          + OLDEST_MINOR_VERSION + " or later is needed");
+    }
+    if (!Sqlite.exists(db, "sqlite_schema")) {
+      StateRow.create(db);
+    } else if (!StateRow.existsIn(db)) {
+      throw new SQLException(
+          "it has tables that the other servers would lack. Start with an empty directory, and use SqliteStateMachine.importDatabase");
+    }
+    StateRow stored = StateRow.read(db);
+    position = stored.position();
+    digest = choice == SqliteStateMachine.Digest.ON ? stored.digest() : StateMachine.NO_DIGEST;
+    log = new WriteAheadLog(db, file);
+    Sqlite.execute(db, "PRAGMA foreign_keys = ON; PRAGMA cache_size = -32768");
+    db.setLimit(SQLiteLimits.SQLITE_LIMIT_LENGTH, MAX_ROW_BYTES);
+    db.setAutoCommit(false);
+    functions = new EntryFunctions(db, errors);
+    dates = new DateFunctions(db, errors);
+    rows = new RowDigest(db, errors, digest != StateMachine.NO_DIGEST);
+    statements = new StatementCache(db, SqlRules.COMMAND);
+    schema = new Schema(db, rows, dates, statements);
+    db.commit();
+    save = db.prepareStatement(StateRow.SAVE);
+    changeNothing = db.prepareStatement("DELETE FROM quorate_state WHERE 0");
+    savepoint = db.prepareStatement("SAVEPOINT command");
+    undo = db.prepareStatement("ROLLBACK TO command");
+    release = db.prepareStatement("RELEASE command");
+  }
+
+  /** Runs a command. After an exception, the command is undone or this runner is broken. */
+  <R> R run(Entry<?> entry, SqliteStateMachine.Read<R> command) throws SQLException {
+    errors.beginCommand();
+    errors.orBreak(() -> begin(entry));
+    GuardedConnection guard = new GuardedConnection(db, statements, errors, schema::execute);
+    R result;
+    try {
+      try (guard) {
+        result = command.from(guard.connection());
+      }
+      errors.check();
+    } catch (Throwable e) {
+      errors.note(e);
+      errors.orBreak(() -> {
+        undo.executeUpdate();
+        end();
+      });
+      errors.check();
+      throw e;
+    }
+    errors.orBreak(this::end);
+    digest = rows.chainedTo(digest);
+    return result;
+  }
+
+  private void begin(Entry<?> entry) throws SQLException {
+    // These two set last_insert_rowid() and changes() to 0, as they are after a restart.
+    save.executeUpdate();
+    changeNothing.executeUpdate();
+    savepoint.executeUpdate();
+    functions.beginCommand(entry);
+    dates.beginCommand(entry.time());
+    rows.beginCommand();
+  }
+
+  private void end() throws SQLException {
+    release.executeUpdate();
+    schema.endCommand();
+  }
+
+  void commit(StatePosition reached) throws SQLException, IOException {
+    errors.orBreak(() -> {
+      Sqlite.bind(save, reached.toBytes(), digest);
+      save.executeUpdate();
+      db.commit();
+    });
+    position = reached;
+    log.limitSize();
+  }
+
+  void sync() throws IOException {
+    log.sync();
+  }
+
+  StatePosition position() {
+    return position;
+  }
+
+  long digest() {
+    return digest;
+  }
+
+  boolean isBroken() {
+    return errors.isBroken();
+  }
+
+  /** Closes the connection, which rolls an open batch back. */
+  @Override
+  public void close() throws SQLException {
+    try (dates) {
+      db.close();
+    }
+  }
+}

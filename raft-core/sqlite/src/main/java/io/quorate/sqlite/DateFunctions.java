@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.sqlite;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.sqlite.SQLiteConfig;
+import org.sqlite.core.Codes;
+
+/**
+ * The replacements of the date functions. They put the entry's time in the place of 'now', and
+ * leave the arithmetic to the built-in functions of a second connection.
+ *
+ * <p>A function cannot tell whether it computes the key of an index. If a row had the text 'now',
+ * its key would change with each command, and all servers would stop with a corrupt index. So a
+ * function that occurs in an index or a generated column refuses 'now' everywhere.
+ */
+final class DateFunctions implements AutoCloseable {
+  static final Set<String> NAMES =
+      Set.of("DATE", "TIME", "DATETIME", "JULIANDAY", "UNIXEPOCH", "STRFTIME", "TIMEDIFF");
+  static final Set<String> ZONE_MODIFIERS = Set.of("LOCALTIME", "UTC");
+
+  private static final Set<String> PRESENT = Set.of("NOW", "SUBSEC", "SUBSECOND");
+  private static final DateTimeFormatter FORMAT =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+  private final Map<String, PreparedStatement> calls = new HashMap<>();
+  private final Set<String> indexed = new HashSet<>();
+  private @Nullable Connection builtIn;
+  private Instant time = Instant.EPOCH;
+  private boolean hasReplacedNow;
+
+  DateFunctions(Connection db, ErrorLatch errors) throws SQLException {
+    new SqlFunction(errors, none -> now().substring(0, 19)).define(db, "current_timestamp", 0);
+    new SqlFunction(errors, none -> now().substring(0, 10)).define(db, "current_date", 0);
+    new SqlFunction(errors, none -> now().substring(11, 19)).define(db, "current_time", 0);
+    for (String name : NAMES) {
+      new SqlFunction(errors, arguments -> call(name, arguments))
+          .defineForIndexes(db, name, name.equals("TIMEDIFF") ? 2 : SqlFunction.ANY_ARGUMENTS);
+    }
+  }
+
+  void beginCommand(Instant time) {
+    this.time = time;
+    hasReplacedNow = false;
+  }
+
+  boolean hasReplacedNow() {
+    return hasReplacedNow;
+  }
+
+  void forgetIndexes() {
+    indexed.clear();
+  }
+
+  /** Notes the functions in the definition of an index, or in the generated columns of a table. */
+  void noteIndexes(SqlStatement sql) {
+    int end = sql.isAt(1, "INDEX") || sql.isAt(1, "UNIQUE") ? sql.size() : 0;
+    for (int i = 0; i < sql.size(); i++) {
+      if (i >= end && sql.isAt(i, "AS", "(")) {
+        end = sql.closing(i + 1);
+      } else if (i < end && NAMES.contains(sql.name(i)) && sql.isAt(i + 1, "(")) {
+        indexed.add(sql.name(i));
+      }
+    }
+  }
+
+  private String now() {
+    return FORMAT.format(time);
+  }
+
+  private @Nullable Object call(String name, SqlFunction arguments) throws SQLException {
+    List<@Nullable Object> values = new ArrayList<>();
+    for (int i = 0; i < arguments.count(); i++) {
+      switch (arguments.type(i)) {
+        case Codes.SQLITE_NULL -> values.add(null);
+        case Codes.SQLITE_INTEGER -> values.add(arguments.integer(i));
+        case Codes.SQLITE_FLOAT -> values.add(arguments.real(i));
+        default -> values.add(arguments.text(i));
+      }
+    }
+    int firstTime = name.equals("STRFTIME") ? 1 : 0;
+    boolean hasModifiers = !name.equals("TIMEDIFF");
+    if (values.size() == firstTime) {
+      values.add("now");
+    }
+    for (int i = firstTime; i < values.size(); i++) {
+      String word = values.get(i) instanceof String text ? Tokenizer.upperCase(text) : "";
+      boolean isModifier = hasModifiers && i > firstTime;
+      if (isModifier && ZONE_MODIFIERS.contains(word)) {
+        throw Refusal.ofTimeZone();
+      } else if (!isModifier && PRESENT.contains(word)) {
+        values.set(i, nowFor(name));
+        if (hasModifiers && !word.equals("NOW")) {
+          values.add("subsec");
+        }
+      }
+    }
+    return callBuiltIn(name, values.toArray());
+  }
+
+  private String nowFor(String name) throws Refusal {
+    if (indexed.contains(name)) {
+      throw new Refusal(
+          "'now' in " + name + "()",
+          "an index or a generated column uses this function. Pass CURRENT_TIMESTAMP instead");
+    }
+    hasReplacedNow = true;
+    return now();
+  }
+
+  private @Nullable Object callBuiltIn(String name, Object[] values) throws SQLException {
+    if (builtIn == null) {
+      builtIn = new SQLiteConfig().createConnection("jdbc:sqlite::memory:");
+    }
+    String sql =
+        "SELECT " + name + "(" + String.join(",", Collections.nCopies(values.length, "?")) + ")";
+    PreparedStatement known = calls.remove(sql); // The driver closes a statement that fails.
+    PreparedStatement call = known != null ? known : builtIn.prepareStatement(sql);
+    Sqlite.bind(call, values);
+    try (ResultSet row = call.executeQuery()) {
+      calls.put(sql, call);
+      return row.next() ? row.getObject(1) : null;
+    }
+  }
+
+  @Override
+  public void close() throws SQLException {
+    if (builtIn != null) {
+      builtIn.close();
+    }
+  }
+}

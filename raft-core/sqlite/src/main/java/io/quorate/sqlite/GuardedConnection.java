@@ -1,0 +1,332 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.sqlite;
+
+import static java.util.Objects.requireNonNull;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.DatabaseMetaData;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The connection that one command or read gets. Its proxies check the SQL, see each error before
+ * the application can catch it, and close what the application leaves open.
+ */
+final class GuardedConnection implements AutoCloseable {
+  /**
+   * The calls that leave nothing behind in a prepared statement, beside those that set a parameter.
+   */
+  private static final Set<String> TRACELESS = Set.of(
+      "executeUpdate",
+      "executeLargeUpdate",
+      "executeQuery",
+      "getGeneratedKeys",
+      "getParameterMetaData",
+      "getWarnings",
+      "clearParameters");
+
+  interface Call {
+    @Nullable
+    Object run() throws SQLException;
+  }
+
+  /** Code around the execution of each statement. */
+  interface Interceptor {
+    @Nullable
+    Object execute(SqlStatement sql, Call call) throws SQLException;
+  }
+
+  private final Connection db;
+  private final StatementCache statements;
+  private final ErrorLatch errors;
+  private final Interceptor interceptor;
+  private final Set<Guard> open = new LinkedHashSet<>();
+  private final Guard root;
+
+  GuardedConnection(
+      Connection db, StatementCache statements, ErrorLatch errors, Interceptor interceptor) {
+    this.db = db;
+    this.statements = statements;
+    this.errors = errors;
+    this.interceptor = interceptor;
+    root = new ConnectionGuard();
+  }
+
+  Connection connection() {
+    return (Connection) root.proxy;
+  }
+
+  @Override
+  public void close() throws SQLException {
+    root.isClosed = true;
+    for (Guard guard : List.copyOf(open)) {
+      try {
+        guard.close();
+      } catch (SQLException e) {
+        errors.note(
+            e); // Closing a statement repeats its last error, which the application has seen.
+      }
+    }
+  }
+
+  /** The proxy of one object of the driver. */
+  private class Guard implements InvocationHandler {
+    final Object proxy;
+    final Object target;
+    final @Nullable Guard parent;
+    volatile boolean isClosed;
+
+    Guard(Class<?> type, Object target, @Nullable Guard parent) {
+      this.target = target;
+      this.parent = parent;
+      proxy = Proxy.newProxyInstance(Guard.class.getClassLoader(), new Class<?>[] {type}, this);
+    }
+
+    private boolean hasEnded() {
+      return isClosed || (parent != null && parent.hasEnded());
+    }
+
+    @Override
+    public final @Nullable Object invoke(Object self, Method method, Object @Nullable [] given)
+        throws SQLException {
+      Object[] arguments = given == null ? new Object[0] : given;
+      String name = method.getName();
+      if (method.getDeclaringClass() == Object.class) {
+        return name.equals("equals") ? (Object) (self == arguments[0]) : forward(method, arguments);
+      } else if (name.equals("isClosed")) {
+        return hasEnded() || Objects.equals(forward(method, arguments), true);
+      } else if (name.equals("close")) {
+        if (parent != null && !hasEnded()) {
+          close();
+        }
+        return null;
+      } else if (hasEnded()) {
+        throw new SQLException("this object is closed, or its command or read has ended");
+      }
+      try {
+        errors.check();
+        return guarded(method.getReturnType(), call(method, arguments));
+      } catch (Throwable e) {
+        errors.note(e);
+        errors.check();
+        throw e;
+      }
+    }
+
+    @Nullable
+    Object call(Method method, Object[] arguments) throws SQLException {
+      if (method.getName().equals("cancel") && statements.rules() == SqlRules.COMMAND) {
+        throw new Refusal("cancel", "it would undo other commands too. Use smaller commands");
+      }
+      return forward(method, arguments);
+    }
+
+    final @Nullable Object forward(Method method, Object... arguments) throws SQLException {
+      try {
+        return method.invoke(target, arguments);
+      } catch (ReflectiveOperationException e) {
+        Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+        errors.note(cause);
+        if (cause instanceof SQLException failure) {
+          throw failure;
+        } else if (cause instanceof Error error) {
+          throw error;
+        }
+        throw Sqlite.unchecked((Exception) cause);
+      }
+    }
+
+    /** Hides each object of the driver through which SQL can run. */
+    private @Nullable Object guarded(Class<?> type, @Nullable Object result) {
+      if (result instanceof Guard statement) {
+        open.add(statement);
+        return statement.proxy;
+      } else if (type == Connection.class) {
+        return root.proxy;
+      } else if (type == Statement.class) {
+        return parent != null && parent.proxy instanceof Statement ? parent.proxy : null;
+      } else if (result != null && (type == ResultSet.class || type == DatabaseMetaData.class)) {
+        Guard child = new Guard(type, result, this);
+        if (target instanceof DatabaseMetaData) {
+          open.add(child); // Other results end with their statements.
+        }
+        return child.proxy;
+      }
+      return result;
+    }
+
+    final void close() throws SQLException {
+      isClosed = true;
+      open.remove(this);
+      try {
+        release();
+      } catch (Throwable e) {
+        errors.note(e);
+        throw e;
+      }
+    }
+
+    void release() throws SQLException {
+      if (target instanceof Statement statement) {
+        statement.close();
+      } else {
+        ((ResultSet) target).close();
+      }
+    }
+  }
+
+  private final class ConnectionGuard extends Guard {
+    ConnectionGuard() {
+      super(Connection.class, db, null);
+    }
+
+    @Override
+    @Nullable
+    Object call(Method method, Object[] arguments) throws SQLException {
+      String name = method.getName();
+      if (name.equals("setAutoCommit") && arguments[0].equals(true)) {
+        throw Refusal.ofTransactionControl("auto-commit");
+      }
+      return switch (name) {
+        case "createStatement" ->
+          new ScriptGuard((Statement) requireNonNull(forward(method, arguments)));
+        case "prepareStatement" -> new PreparedGuard(statements.take((String) arguments[0]));
+        case "commit", "rollback", "setSavepoint", "releaseSavepoint", "abort" ->
+          throw Refusal.ofTransactionControl(name + "()");
+        // A setting would reach later commands, except on a restarted server.
+        default -> name.startsWith("set") ? null : forward(method, arguments);
+      };
+    }
+  }
+
+  /** A plain statement, which runs scripts and batches one statement at a time. */
+  private final class ScriptGuard extends Guard {
+    private final Statement statement;
+    private final List<SqlStatement> batch = new ArrayList<>();
+
+    ScriptGuard(Statement statement) {
+      super(Statement.class, statement, root);
+      this.statement = statement;
+    }
+
+    @Override
+    @Nullable
+    Object call(Method method, Object[] arguments) throws SQLException {
+      SqlRules rules = statements.rules();
+      Object result = null;
+      switch (method.getName()) {
+        case "addBatch" -> batch.add(rules.checkSingle((String) arguments[0]));
+        case "clearBatch" -> batch.clear();
+        case "executeBatch" ->
+          result = Arrays.stream(runBatch()).mapToInt(n -> (int) n).toArray();
+        case "executeLargeBatch" -> result = runBatch();
+        case "executeUpdate" -> result = (int) runScript((String) arguments[0]);
+        case "executeLargeUpdate" -> result = runScript((String) arguments[0]);
+        case "executeQuery" -> {
+          SqlStatement sql = rules.checkSingle((String) arguments[0]);
+          result = interceptor.execute(sql, () -> forward(method, sql.text()));
+        }
+        case "execute" -> {
+          result = false;
+          for (SqlStatement sql : rules.checkScript((String) arguments[0])) {
+            result = run(sql, () -> statement.execute(sql.text()));
+          }
+        }
+        default -> result = super.call(method, arguments);
+      }
+      return result;
+    }
+
+    private long runScript(String script) throws SQLException {
+      long count = 0;
+      for (SqlStatement sql : statements.rules().checkScript(script)) {
+        count += (Long) run(sql, () -> statement.executeLargeUpdate(sql.text()));
+      }
+      return count;
+    }
+
+    private long[] runBatch() throws SQLException {
+      try {
+        long[] counts = new long[batch.size()];
+        for (int i = 0; i < counts.length; i++) {
+          statement.addBatch(batch.get(i).text());
+          counts[i] = (Long) run(batch.get(i), () -> statement.executeLargeBatch()[0]);
+        }
+        return counts;
+      } finally {
+        batch.clear();
+      }
+    }
+
+    /** Notes an error at once, because a later one of the interceptor could hide it. */
+    private Object run(SqlStatement sql, Call call) throws SQLException {
+      return requireNonNull(interceptor.execute(sql, () -> {
+        try {
+          return call.run();
+        } catch (Throwable e) {
+          errors.note(e);
+          throw e;
+        }
+      }));
+    }
+  }
+
+  private final class PreparedGuard extends Guard {
+    private final StatementCache.Prepared prepared;
+    private @Nullable ResultSet rows;
+    private boolean isReusable = true;
+
+    PreparedGuard(StatementCache.Prepared prepared) {
+      super(PreparedStatement.class, prepared.statement(), root);
+      this.prepared = prepared;
+    }
+
+    @Override
+    @Nullable
+    Object call(Method method, Object[] arguments) throws SQLException {
+      String name = method.getName();
+      isReusable &= (name.startsWith("set") && arguments.length > 1) || TRACELESS.contains(name);
+      if (name.equals("getMetaData")) { // The driver forgets the columns of a used statement.
+        PreparedStatement unused = db.prepareStatement(prepared.sql().text());
+        open.add(new Guard(Statement.class, unused, this));
+        return unused.getMetaData();
+      } else if (!name.startsWith("execute")) {
+        return super.call(method, arguments);
+      }
+      try {
+        Object result = interceptor.execute(prepared.sql(), () -> forward(method, arguments));
+        if (result instanceof ResultSet opened) {
+          rows = opened;
+        }
+        return result;
+      } catch (SQLException e) {
+        isReusable &= ErrorLatch.violationIn(e) != null; // The driver closes it after other errors.
+        throw e;
+      }
+    }
+
+    @Override
+    void release() throws SQLException {
+      if (!isReusable || errors.isBroken()) {
+        super.release();
+        return;
+      }
+      if (rows != null) {
+        rows.close();
+      }
+      statements.giveBack(prepared);
+    }
+  }
+}

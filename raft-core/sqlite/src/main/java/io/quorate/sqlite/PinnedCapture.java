@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.sqlite;
+
+import io.quorate.StateDirectory;
+import io.quorate.StateMachine;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import org.sqlite.SQLiteConnection;
+
+/** A read transaction that becomes a snapshot. The WAL grows for as long as it is open. */
+final class PinnedCapture implements StateMachine.Capture {
+  private final StateDirectory files;
+  private final SQLiteConnection pinned;
+
+  PinnedCapture(StateDirectory files, Path file) throws SQLException {
+    this.files = files;
+    pinned = Sqlite.openReadOnly(file);
+    try {
+      Sqlite.beginRead(pinned);
+    } catch (SQLException e) {
+      Sqlite.closeAfter(e, pinned);
+      throw e;
+    }
+  }
+
+  @Override
+  public void writeTo(OutputStream out) throws IOException {
+    try (StateMachine.Capture copy = copy()) {
+      close();
+      copy.writeTo(out);
+    }
+  }
+
+  private StateMachine.Capture copy() throws IOException {
+    try {
+      return files.capture(target -> Sqlite.copy(pinned, target));
+    } catch (IllegalStateException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    try {
+      pinned.close();
+    } catch (SQLException e) {
+      throw new IOException(e);
+    }
+  }
+}

@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.sqlite;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The checks around a change of the schema, and the upkeep of all that depends on the schema. */
+final class Schema {
+  private final Connection db;
+  private final RowDigest rows;
+  private final DateFunctions dates;
+  private final StatementCache statements;
+  private boolean hasChanged;
+  private boolean hasStatistics;
+
+  Schema(Connection db, RowDigest rows, DateFunctions dates, StatementCache statements)
+      throws SQLException {
+    this.db = db;
+    this.rows = rows;
+    this.dates = dates;
+    this.statements = statements;
+    rows.watchNewTables();
+    reload();
+  }
+
+  /** Runs a statement of a command. */
+  @Nullable
+  Object execute(SqlStatement sql, GuardedConnection.Call call) throws SQLException {
+    return switch (sql.keyword(0)) {
+      case "CREATE", "ALTER", "DROP", "ANALYZE" -> change(sql, call);
+      case "PRAGMA" -> {
+        if (SqlRules.setsPragma(sql)) {
+          rows.addStatement(sql);
+        }
+        yield call.run();
+      }
+      default -> {
+        try {
+          yield call.run();
+        } finally {
+          if (sql.mentions("SQLITE_SEQUENCE")) {
+            checkSequences(db);
+          }
+        }
+      }
+    };
+  }
+
+  private @Nullable Object change(SqlStatement sql, GuardedConnection.Call call)
+      throws SQLException {
+    if (sql.isAt(0, "DROP", "TABLE")) {
+      requireUnreferenced(sql.target());
+    } else if (sql.isAt(0, "ALTER")) {
+      rows.unwatch(sql.target()); // SQLite would not drop a column that a trigger uses.
+    }
+    if (!sql.isAt(0, "CREATE", "TABLE")) {
+      dates.noteIndexes(sql); // The statement may compute keys for the existing rows.
+    }
+    List<String> before = version();
+    boolean hasEffect = true;
+    try {
+      Object result = call.run();
+      hasEffect = sql.isAt(0, "ANALYZE") || sql.isAt(0, "ALTER") || !version().equals(before);
+      if (hasEffect) {
+        rows.addStatement(sql);
+      }
+      return result;
+    } finally {
+      if (hasEffect) {
+        afterChange(sql);
+      }
+      if (hasEffect || !sql.isAt(0, "CREATE", "TABLE")) {
+        findIndexedDates();
+      }
+    }
+  }
+
+  private void afterChange(SqlStatement sql) throws SQLException {
+    hasChanged = true;
+    statements.clear();
+    try {
+      for (Table table : rows.watchNewTables()) {
+        if (sql.isAt(0, "CREATE")) {
+          rows.addRowsOf(table);
+        }
+      }
+    } catch (SQLException e) {
+      // The command must not catch this error, and commit a table without triggers.
+      Refusal refusal = new Refusal("a table whose rows cannot be hashed", e.toString());
+      refusal.initCause(e);
+      throw e instanceof Refusal ? e : refusal;
+    }
+  }
+
+  private List<String> version() throws SQLException {
+    return Sqlite.column(db, "PRAGMA schema_version");
+  }
+
+  /** Brings the connection into the state that it would have after a restart. */
+  void endCommand() throws SQLException {
+    if (hasChanged) {
+      reload();
+    } else if (hasStatistics && dates.hasReplacedNow()) {
+      statements.clear(); // The planner may have looked this command's time up in the statistics.
+    }
+  }
+
+  /**
+   * Reads the schema again, because SQLite keeps statistics in memory that are undone or dropped.
+   */
+  private void reload() throws SQLException {
+    statements.clear();
+    Sqlite.execute(db, "PRAGMA writable_schema = RESET");
+    findIndexedDates();
+    hasStatistics = Sqlite.hasTable(db, "sqlite_stat4");
+    hasChanged = false;
+  }
+
+  private void findIndexedDates() throws SQLException {
+    dates.forgetIndexes();
+    for (String definition : Sqlite.column(
+        db, "SELECT sql FROM sqlite_schema WHERE type IN ('table', 'index') AND sql NOT NULL")) {
+      Tokenizer.split(definition).forEach(dates::noteIndexes);
+    }
+  }
+
+  /** Refuses to drop a parent, because SQLite first deletes its rows, and that cascades. */
+  private void requireUnreferenced(String parent) throws SQLException {
+    String references = """
+        SELECT group_concat(printf('"%w" NOT NULL', "from"), ' AND ')
+        FROM pragma_foreign_key_list(?) WHERE "table" = ? COLLATE NOCASE GROUP BY id""";
+    for (String child : Sqlite.column(db, Table.NAMES + " AND name <> ? COLLATE NOCASE", parent)) {
+      for (String isSet : Sqlite.column(db, references, child, parent)) {
+        if (Sqlite.exists(db, Sqlite.quote(child) + " WHERE " + isSet)) {
+          throw new Refusal(
+              "DROP TABLE " + parent,
+              "rows of " + child
+                  + " still reference it. To rebuild a table, copy its children too, and drop them first");
+        }
+      }
+    }
+  }
+
+  static void checkSequences(Connection db) throws SQLException {
+    if (Sqlite.hasTable(db, "sqlite_sequence")
+        && Sqlite.exists(
+            db, "sqlite_sequence WHERE CAST(seq AS INTEGER) >= ?", Table.SEQUENCE_LIMIT)) {
+      throw Refusal.ofLargestRowid(" in sqlite_sequence");
+    }
+  }
+}

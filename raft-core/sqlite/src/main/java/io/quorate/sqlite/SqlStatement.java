@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.sqlite;
+
+import io.quorate.sqlite.Tokenizer.Kind;
+import io.quorate.sqlite.Tokenizer.Token;
+import java.util.List;
+import java.util.Set;
+
+/** One statement and its tokens. A place before or after the tokens counts as an empty word. */
+record SqlStatement(String text, List<Token> tokens) {
+  private static final Token NONE = new Token(Kind.BARE, "");
+
+  /** The words after which SQLite takes a text in single quotes for a name. */
+  private static final Set<String> BEFORE_NAME = Set.of(
+      ".",
+      "FROM",
+      "JOIN",
+      "INTO",
+      "UPDATE",
+      "TABLE",
+      "INDEX",
+      "VIEW",
+      "TRIGGER",
+      "EXISTS",
+      "TO",
+      "REFERENCES",
+      "ABORT",
+      "FAIL",
+      "IGNORE",
+      "REPLACE");
+
+  int size() {
+    return tokens.size();
+  }
+
+  private Token token(int place) {
+    return place >= 0 && place < size() ? tokens.get(place) : NONE;
+  }
+
+  /** Returns a token that has no quotes, or else an empty string. */
+  String keyword(int place) {
+    return token(place).kind() == Kind.BARE ? token(place).value() : "";
+  }
+
+  /** Returns any token in upper case. */
+  String name(int place) {
+    return isQuotedAsText(place)
+        ? Tokenizer.upperCase(token(place).value())
+        : token(place).value();
+  }
+
+  boolean isQuotedAsText(int place) {
+    return token(place).kind() == Kind.TEXT;
+  }
+
+  boolean canBeName(int place) {
+    return !isQuotedAsText(place)
+        || (BEFORE_NAME.contains(keyword(place - 1)) && !isAt(place - 2, "DISTINCT"))
+        || (isAt(0, "CREATE") && isAt(place - 1, "ON"));
+  }
+
+  boolean isAt(int place, String... keywords) {
+    for (int i = 0; i < keywords.length; i++) {
+      if (!keyword(place + i).equals(keywords[i])) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  boolean mentions(String name) {
+    for (int i = 0; i < size(); i++) {
+      if (canBeName(i) && name(i).equals(name)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Returns the place of the parenthesis that closes this one. */
+  int closing(int opening) {
+    int place = opening;
+    for (int depth = 1; depth > 0 && ++place < size(); ) {
+      depth += isAt(place, "(") ? 1 : isAt(place, ")") ? -1 : 0;
+    }
+    return place;
+  }
+
+  /**
+   * Returns the place of the name that CREATE, ALTER, DROP or PRAGMA is about, behind its schema.
+   */
+  int placeOfTarget() {
+    int place = isAt(0, "PRAGMA") ? 1 : isAt(1, "UNIQUE") ? 3 : 2;
+    place += isAt(place, "IF", "EXISTS") ? 2 : isAt(place, "IF", "NOT", "EXISTS") ? 3 : 0;
+    return isAt(place + 1, ".") ? place + 2 : place;
+  }
+
+  String target() {
+    return name(placeOfTarget());
+  }
+}

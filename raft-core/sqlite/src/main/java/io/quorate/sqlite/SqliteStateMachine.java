@@ -1,0 +1,251 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.sqlite;
+
+import static java.util.Objects.requireNonNull;
+
+import io.quorate.DurableStateMachine;
+import io.quorate.Entry;
+import io.quorate.RaftNode;
+import io.quorate.Recovery;
+import io.quorate.StateDirectory;
+import io.quorate.StatePosition;
+import io.quorate.backup.Backup;
+import io.quorate.model.GroupId;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A state machine whose state is a SQLite database. Each server has its own file, and runs each
+ * command on it as a transaction.
+ *
+ * <pre>{@code
+ * class Users extends SqliteStateMachine<String, Boolean> {
+ *   Users(Path directory) throws IOException {
+ *     super(directory);
+ *   }
+ *
+ *   protected Boolean apply(Connection db, Entry<String> name) throws SQLException {
+ *     update(db, "CREATE TABLE IF NOT EXISTS users (name TEXT PRIMARY KEY)");
+ *     return update(db, "INSERT INTO users VALUES (?)", name.command()) == 1;
+ *   }
+ *
+ *   protected Boolean onViolation(String name, SQLException violation) {
+ *     return false;
+ *   }
+ * }
+ * }</pre>
+ *
+ * <p>Guide: <a href="{@docRoot}/../use/sqlite.html">docs/use/sqlite.md</a>.
+ *
+ * <p>Keep the whole state in the database, because fields of a subclass are neither rolled back nor
+ * part of a snapshot. The node closes the database. If no node has started, call {@link #onClosed}.
+ *
+ * @param <C> type of the commands
+ * @param <R> type of the results
+ */
+public abstract class SqliteStateMachine<C, R> implements DurableStateMachine<C, R> {
+  /**
+   * A query on a read-only connection.
+   *
+   * @param <T> type of the answer
+   */
+  @FunctionalInterface
+  public interface Read<T extends @Nullable Object> {
+    /** Returns the answer. The connection and its results are closed afterwards. */
+    T from(Connection db) throws SQLException;
+  }
+
+  /** The choice whether servers compare the rows that they write. */
+  public enum Digest {
+    /** The default, with which a diverged server is noticed. */
+    ON,
+    /**
+     * No digest. The database and its snapshots then stay without one until they are imported
+     * again, because the chain has a gap.
+     */
+    OFF
+  }
+
+  // The fields are transient, so that the test tools do not compare them between replicas.
+  private final transient StateDirectory files;
+  private final transient Path file;
+  private final transient Digest digest;
+  private final transient ReaderPool readers;
+  private transient volatile CommandRunner runner;
+  private transient volatile @Nullable Thread applying;
+
+  /**
+   * Creates or opens the database {@code current/state.db} in a directory, which it locks.
+   *
+   * @throws IOException also if a later release has written the database, or if it has tables that
+   *     came neither from commands nor from {@link #importDatabase}
+   */
+  protected SqliteStateMachine(Path directory) throws IOException {
+    this(directory, Digest.ON);
+  }
+
+  /** Creates or opens the database, with or without a digest. */
+  protected SqliteStateMachine(Path directory, Digest digest) throws IOException {
+    this.digest = requireNonNull(digest, "digest");
+    files = StateDirectory.open(directory);
+    file = files.current().resolve(Sqlite.FILE);
+    readers = new ReaderPool(file);
+    try {
+      runner = CommandRunner.open(file, digest);
+    } catch (IOException | RuntimeException | Error e) {
+      Sqlite.closeAfter(e, files);
+      throw e;
+    }
+  }
+
+  /**
+   * Runs a command as a transaction, and returns its result. Any exception undoes the command. If a
+   * violated constraint is among its causes, {@link #onViolation} gives the result, and otherwise
+   * the command fails.
+   *
+   * <p>You may catch an error of SQL and go on, with two exceptions. A refused statement, such as
+   * {@code COMMIT}, always fails the command. An error of I/O, space, corruption, file locks or
+   * memory always stops this server.
+   *
+   * @param db valid on this thread until the method returns, which also closes its statements
+   */
+  protected abstract R apply(Connection db, Entry<C> entry) throws SQLException;
+
+  @Override
+  public final R apply(Entry<C> entry) {
+    applying = Thread.currentThread();
+    try {
+      return runner.run(entry, db -> apply(db, entry));
+    } catch (SQLException | RuntimeException e) {
+      SQLException violation = ErrorLatch.violationIn(e);
+      if (violation != null && !runner.isBroken()) {
+        return onViolation(entry.command(), violation);
+      }
+      throw Sqlite.unchecked(e);
+    } finally {
+      applying = null;
+    }
+  }
+
+  /**
+   * Returns the result of a command that has violated a constraint, and is already undone.
+   *
+   * @param violation the driver's exception, whose message names the constraint or has the text of
+   *     a trigger's {@code RAISE}. SQLite does not name a foreign key.
+   */
+  protected abstract R onViolation(C command, SQLException violation);
+
+  /** Runs one statement with these parameters, and returns the number of rows that it changed. */
+  protected static int update(Connection db, String sql, @Nullable Object... parameters)
+      throws SQLException {
+    try (PreparedStatement statement = db.prepareStatement(sql)) {
+      int expected = statement.getParameterMetaData().getParameterCount();
+      if (parameters.length != expected) {
+        throw new SQLException(
+            "the statement has " + expected + " parameters, but got " + parameters.length);
+      }
+      Sqlite.bind(statement, parameters);
+      return statement.executeUpdate();
+    }
+  }
+
+  /**
+   * Runs a query in a read-only transaction on this server's database, beside commands and other
+   * reads. Call it within {@link RaftNode#readOn} or {@link RaftNode#read} for a linearizable
+   * answer, because it may otherwise be stale. Here, SQL uses the machine's clock and random
+   * numbers.
+   *
+   * @throws IllegalStateException with an {@code SQLException} as its cause, or within a command
+   */
+  public final <T extends @Nullable Object> T read(Read<T> query) {
+    if (Thread.currentThread().equals(applying)) {
+      throw new IllegalStateException(
+          "a command must read through its own connection, because read() sees another state on each server");
+    }
+    try {
+      return readers.read(query);
+    } catch (SQLException e) {
+      throw Sqlite.unchecked(e);
+    }
+  }
+
+  /**
+   * Checks an existing SQLite database, and writes it as a backup from which a new cluster starts;
+   * see {@link Recovery#restore}. The database stays unchanged. The directory of the backup needs
+   * room for two copies, and a killed import leaves names that end with {@code .part} there.
+   *
+   * @throws IOException also if the database is damaged, violates a foreign key, or has a schema
+   *     that a command could not create
+   */
+  public static Backup importDatabase(Path database, Path backup) throws IOException {
+    return importDatabase(database, backup, GroupId.FIRST);
+  }
+
+  /** Imports a database for this group; see {@link #importDatabase(Path, Path)}. */
+  public static Backup importDatabase(Path database, Path backup, GroupId group)
+      throws IOException {
+    return DatabaseImport.run(database, backup.toAbsolutePath(), group);
+  }
+
+  /** Returns true after a fault of the database, and for an {@code UncheckedIOException}. */
+  @Override
+  public final boolean isFaultOfServer(Exception failure) {
+    return runner.isBroken()
+        || failure instanceof IOException
+        || failure instanceof UncheckedIOException;
+  }
+
+  /** Returns a hash chain of the rows and schema changes that successful commands have written. */
+  @Override
+  public final long digest() {
+    return runner.digest();
+  }
+
+  @Override
+  public final StatePosition position() {
+    return runner.position();
+  }
+
+  @Override
+  public final void endBatch(StatePosition position) throws SQLException, IOException {
+    runner.commit(position);
+  }
+
+  @Override
+  public final void sync() throws IOException {
+    runner.sync();
+  }
+
+  /** Pins the state in a read transaction, and copies it later, while commands go on. */
+  @Override
+  public final Capture snapshot(StatePosition position) {
+    try {
+      return new PinnedCapture(files, file);
+    } catch (SQLException e) {
+      throw Sqlite.unchecked(e);
+    }
+  }
+
+  @Override
+  public final void restore(InputStream in, StatePosition position) throws IOException {
+    readers.whileClosed(() -> {
+      files.restore(in, runner);
+      runner = CommandRunner.open(file, digest);
+    });
+  }
+
+  @Override
+  public final void onClosed() throws SQLException, IOException {
+    CommandRunner last = runner;
+    try (files;
+        last) {
+      readers.close();
+    }
+  }
+}

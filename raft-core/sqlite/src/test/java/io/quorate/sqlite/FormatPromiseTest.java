@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.sqlite;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.fixtures.Frozen;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Format 1, by which old logs replay. Never change an expectation here: add a format. */
+class FormatPromiseTest extends WithDatabase {
+  private static final Frozen STORED = new Frozen("raft-core/sqlite", "database.zip");
+
+  @Test
+  void refusals() {
+    """
+    BEGIN
+    COMMIT
+    END
+    ROLLBACK TO command
+    SAVEPOINT a
+    RELEASE command
+    ATTACH ':memory:' AS a
+    DETACH a
+    VACUUM
+    backup to :memory:
+    restore from :memory:
+    EXPLAIN SELECT 1
+    INSERT OR ROLLBACK INTO child VALUES (1)
+    CREATE TABLE t (a UNIQUE ON CONFLICT ROLLBACK)
+    CREATE TRIGGER t INSERT ON child BEGIN SELECT RAISE(ROLLBACK, 'x'); END
+    CREATE TRIGGER t INSERT ON child BEGIN DELETE FROM sqlite_sequence; END
+    ALTER TABLE child ADD b REFERENCES parent DEFERRABLE INITIALLY DEFERRED
+    CREATE TEMP VIEW v AS SELECT 1
+    CREATE VIRTUAL TABLE t USING fts5(a)
+    CREATE TABLE t (rowid, _rowid_, oid)
+    CREATE TABLE pragma_table_xinfo (a)
+    ALTER TABLE child RENAME TO pragma_index_info
+    PRAGMA foreign_keys = OFF
+    PRAGMA defer_foreign_keys = ON
+    PRAGMA temp.user_version = 1
+    PRAGMA page_count
+    SELECT * FROM pragma_database_list
+    SELECT * FROM dbstat
+    DELETE FROM sqlite_stat1
+    SELECT * FROM quorate_state
+    DROP TABLE 'quorate_state'
+    CREATE TRIGGER t INSERT ON 'quorate_state' BEGIN SELECT 1; END
+    SELECT date(0, 'utc')
+    DELETE FROM child\0 WHERE 0
+    """.lines().forEach(this::assertRefused);
+  }
+
+  @Test
+  void harmlessWords() {
+    assertThat(db.call(sql -> sql.createStatement().execute("""
+        CREATE TABLE temp (rollback, deferred, begin, pragma_note, utc, dbstat, "commit",
+          p REFERENCES parent NOT DEFERRABLE INITIALLY DEFERRED, q REFERENCES parent DEFERRABLE);
+        INSERT INTO temp (begin) VALUES ('; COMMIT; INSERT OR ROLLBACK'), ('quorate_state'); -- ; VACUUM
+        REINDEX; ANALYZE; PRAGMA application_id = 1; PRAGMA main.table_info(temp);;
+        SELECT temp.begin, date(0, utc) FROM temp WHERE deferred OR rollback
+        """))).isEqualTo("true");
+  }
+
+  @Test
+  void randomNumbers() {
+    assertThat(db.run("SELECT random(), randomblob(33), randomblob(-1)"))
+        .isEqualTo(
+            "2354822539539191043|61b1d8b701f817e63b25b8ddc115046a1f01423fb3a42b6bd2272cecd35bab2a7b|04");
+  }
+
+  @Test
+  void digestAndStoredFiles() throws Exception {
+    db.run(
+        "CREATE TABLE w (k PRIMARY KEY, v DEFAULT (random())) WITHOUT ROWID",
+        "INSERT INTO w (k) VALUES (1), (0.5), ('größer als acht'), (x'ff'), (CURRENT_TIMESTAMP)");
+    db.run("UPDATE w SET v = NULL WHERE k = 1", "DELETE FROM parent", "PRAGMA user_version = 1");
+    db.commit();
+    assertThat(db.query("SELECT * FROM quorate_state"))
+        .isEqualTo("0|1|010000000000000003000000000000000000000001|-8031054708181974448");
+    List<String> rows = db.read(Scripts::dump);
+    Path directory = file().getParent().getParent();
+    Files.write(directory.resolve("snapshot"), FilesTest.bytesOf(db.snapshot(db.position())));
+    db.close();
+
+    List<Path> archives = new ArrayList<>(List.of(STORED.zip(directory)));
+    if (Files.exists(Frozen.REPOSITORY.resolve("raft-core/sqlite/src/test/resources/formats"))) {
+      archives.addAll(STORED.files());
+    }
+    for (Path archive : archives) {
+      Path copy = Files.createTempDirectory(home, "release");
+      Frozen.unzip(archive, copy);
+      try (Scripts old = new Scripts(copy);
+          InputStream snapshot = Files.newInputStream(copy.resolve("snapshot"))) {
+        var expected = List.of(rows, db.digest(), db.position());
+        assertThat(List.of(old.read(Scripts::dump), old.digest(), old.position()))
+            .isEqualTo(expected);
+        old.restore(snapshot, old.position());
+        assertThat(List.of(old.read(Scripts::dump), old.digest(), old.position()))
+            .isEqualTo(expected);
+      }
+    }
+  }
+}
