@@ -64,6 +64,7 @@ module io.quorate {
       io.quorate.transport.netty;
   exports io.quorate.text to
       quorate.cli,
+      io.quorate.micrometer,
       io.quorate.storage.rocksdb,
       io.quorate.structures,
       io.quorate.testing,
@@ -81,6 +82,8 @@ module io.quorate {
   opens io.quorate.core.progress to
       io.quorate.testing;
   opens io.quorate.core.quorum to
+      io.quorate.testing;
+  opens io.quorate.core.waits to
       io.quorate.testing;
   opens io.quorate.message to
       io.quorate.testing;

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
+import io.quorate.text.FindingKind;
 import io.quorate.text.Printable;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -51,11 +52,11 @@ public record Health(boolean live, boolean ready, String waitsFor, List<Finding>
       }
     }
     Set<NodeId> stopped = distinct.stream()
-        .filter(finding -> finding.kind().equals("stopped"))
+        .filter(finding -> FindingKind.STOPPED.is(finding.kind()))
         .map(Finding::server)
         .collect(Collectors.toSet());
     distinct.removeIf(
-        finding -> finding.kind().equals("no-answer") && stopped.contains(finding.server()));
+        finding -> FindingKind.NO_ANSWER.is(finding.kind()) && stopped.contains(finding.server()));
     return distinct;
   }
 

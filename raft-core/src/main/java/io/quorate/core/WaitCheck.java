@@ -6,11 +6,16 @@ import static io.quorate.core.api.WaitLimits.NEVER;
 import io.quorate.core.Role.Leader;
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.WaitLimits;
+import io.quorate.core.progress.Progress;
 import io.quorate.core.quorum.Quorum;
+import io.quorate.core.waits.WaitBackoff;
+import io.quorate.core.waits.WaitOffers;
+import io.quorate.core.waits.WaitVerdict;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.WaitMessage;
 import io.quorate.message.WaitMessage.Signal;
 import io.quorate.model.NodeId;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +62,7 @@ final class WaitCheck {
 
   private final NodeState state;
   private final Election election;
+  private final LeadershipTransfer transfer;
   private final WaitLimits limits;
   private final WaitVerdict verdict;
   private final WaitBackoff backoff;
@@ -77,11 +83,12 @@ final class WaitCheck {
   WaitCheck(NodeState state, Election election, LeadershipTransfer transfer) {
     this.state = state;
     this.election = election;
+    this.transfer = transfer;
     this.limits = WaitLimits.of(state.options);
     this.meter = new WaitMeter(state, limits);
     this.verdict = new WaitVerdict(meter, limits);
-    this.backoff = new WaitBackoff(state, limits);
-    this.offers = new WaitOffers(state, transfer, limits);
+    this.backoff = new WaitBackoff(state.options, limits);
+    this.offers = new WaitOffers(state.options, limits);
   }
 
   void onAppendEntries(AppendEntries request) {
@@ -111,7 +118,7 @@ final class WaitCheck {
       verdict.onNewTerm();
       announcedAt = state.now;
     }
-    backoff.update(meter.calmFor());
+    backoff.update(state.role.leader(), meter.calmFor());
     verdict.update(state.now);
     Stance stance = takeStance();
     if (stance != Stance.CALM && state.now >= askAt) {
@@ -124,7 +131,7 @@ final class WaitCheck {
     boolean distrusts = follows
         && state.options.electionTimers()
         && verdict.blamesLeader(state.now)
-        && backoff.allowsReplacement();
+        && backoff.allowsReplacement(state.contact::isLeader, state.now);
     state.contact.distrustIn(distrusts ? state.currentTerm : -1);
     if (!distrusts) {
       trustedAt = state.now;
@@ -175,7 +182,7 @@ final class WaitCheck {
       onChallenge(from, message);
     } else if (type == Signal.OFFER && state.role instanceof Leader leader) {
       send(from, answer(message), message.askedAt());
-      offers.onOffer(leader, from);
+      onOffer(leader, from);
     } else if (type == Signal.SERVING) {
       meter.onOtherServed();
     } else if (type == Signal.APPLYING) {
@@ -207,11 +214,25 @@ final class WaitCheck {
     send(challenger, answer, challenge.askedAt());
     NodeId leader = leaderToFollow();
     if (answer == Signal.SERVING
-        && offers.wouldLeadFor(challenge)
+        && offers.wouldLeadFor(challenge, state.commitIndex, state.now)
         && leader != null
         && !meter.isSlowItself()) {
       meter.onOffered();
       send(leader, Signal.OFFER, state.now);
+    }
+  }
+
+  /** Hands over if all voters answer. A silent challenger may be sending a large command. */
+  private void onOffer(Leader leader, NodeId voter) {
+    List<NodeId> answering = leader.followers.stream()
+        .filter(Progress::isIntact)
+        .filter(follower -> follower.contact.isHeardWithin(limits.prompt(), state.now))
+        .map(follower -> follower.id)
+        .toList();
+    if (answering.containsAll(state.otherVoters())
+        && !transfer.isUnderWay()
+        && offers.tryHandOver(state.now)) {
+      transfer.handOver(leader, voter);
     }
   }
 
@@ -237,14 +258,14 @@ final class WaitCheck {
     if (!wantsElection()) {
       return false;
     }
-    backoff.onReplacement();
+    backoff.onReplacement(state.role.leader(), state.now);
     state.contact.forget();
     return true;
   }
 
   /** Returns whether a server has just been replaced. With its longer log, it could win again. */
   boolean shuns(NodeId candidate) {
-    return backoff.hasJustReplaced(candidate);
+    return backoff.hasJustReplaced(candidate, state.now);
   }
 
   private void send(NodeId to, Signal type, long time) {

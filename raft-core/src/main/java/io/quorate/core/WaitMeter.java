@@ -8,6 +8,7 @@ import io.quorate.core.api.Input;
 import io.quorate.core.api.WaitFacts;
 import io.quorate.core.api.WaitLimits;
 import io.quorate.core.clock.WaitTimer;
+import io.quorate.core.waits.WaitVerdict;
 import io.quorate.message.AppendEntries;
 import io.quorate.model.LogEntry;
 
@@ -16,7 +17,7 @@ import io.quorate.model.LogEntry;
  * last index and commit index also from the requests that it refuses. So it can tell a group that
  * commits nothing from one that commits without it.
  */
-final class WaitMeter implements WaitFacts {
+final class WaitMeter implements WaitFacts, WaitVerdict.Meter {
   /** Weight from which an entry may need long on a link that is fast enough for the usual load. */
   private static final int LARGE_BYTES = 64 << 10;
 
@@ -165,14 +166,30 @@ final class WaitMeter implements WaitFacts {
    * message, because the next one may be a large command. Requests count only once they fail,
    * because they also wait in their own queue when a healthy group works at its highest rate.
    */
-  long forLeader() {
+  @Override
+  public long forLeader() {
     long wait = Math.max(forCommit, requests.areFailing() ? requests.nanos() : 0);
-    long sinceMessage = state.now - Math.max(heardAt, requests.leaderHeardAt());
     long unanswered = requests.leaderAnswers() ? forAnswer() - limits.prompt() : 0;
-    return Math.min(Math.max(wait, unanswered), state.now - followedAt) - sinceMessage - allowance;
+    return leadersPart(Math.max(wait, unanswered));
   }
 
-  long ofRequests() {
+  @Override
+  public long forLeadersCommit() {
+    return leadersPart(forCommit);
+  }
+
+  private long leadersPart(long wait) {
+    long sinceMessage = state.now - Math.max(heardAt, requests.leaderHeardAt());
+    return Math.min(wait, state.now - followedAt) - sinceMessage - allowance;
+  }
+
+  @Override
+  public boolean areRequestsFailing() {
+    return requests.areFailing();
+  }
+
+  @Override
+  public long ofRequests() {
     return requests.nanos();
   }
 
@@ -181,8 +198,8 @@ final class WaitMeter implements WaitFacts {
     return state.now - waitedAt;
   }
 
-  /** Returns whether the disk or the state machine of this server has lately been slow. */
-  boolean isSlowItself() {
+  @Override
+  public boolean isSlowItself() {
     return state.now - selfSlowAt < limits.slow();
   }
 
@@ -198,6 +215,11 @@ final class WaitMeter implements WaitFacts {
   @Override
   public long forEntries() {
     return forEntries;
+  }
+
+  @Override
+  public long ofSlowestStep() {
+    return Math.max(forCommit, Math.max(forEntries, forApply));
   }
 
   @Override

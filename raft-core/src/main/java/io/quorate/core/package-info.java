@@ -75,8 +75,8 @@
  * <h2>Subpackages and tests</h2>
  *
  * <p>{@code api} has what a driver sees, {@code log} the log in memory, {@code progress} a leader's
- * view of one follower, {@code quorum} the majorities, and {@code clock} the time of entries. None
- * of them uses this package.
+ * view of one follower, {@code quorum} the majorities, {@code waits} the verdict on a slow leader,
+ * and {@code clock} the time of entries. None of them uses this package.
  *
  * <p>Comments name rules by codes, such as (E7). {@code src/test/resources/rules.txt} defines them.
  * The unit tests of all these packages are in this one. {@code src/test/resources/scenarios}

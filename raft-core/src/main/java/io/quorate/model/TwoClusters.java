@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.model;
 
+import io.quorate.text.FindingKind;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -18,7 +19,7 @@ public final class TwoClusters {
   public static Finding finding(NodeId self, NodeId other, GroupId group) {
     String of = group.equals(GroupId.FIRST) ? "" : " of group " + group.value();
     return new Finding(
-        "two-clusters",
+        FindingKind.TWO_CLUSTERS.id(),
         other,
         self + " and " + other + " belong to two different clusters" + of
             + " with the same name, and both may accept writes.",

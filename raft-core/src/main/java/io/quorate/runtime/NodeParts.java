@@ -32,20 +32,26 @@ import io.quorate.runtime.health.OldVersionFinding;
 import io.quorate.runtime.health.ServiceMonitor;
 import io.quorate.runtime.metrics.NodeMeters;
 import io.quorate.runtime.multigroup.ElectionPermit;
+import io.quorate.runtime.proposal.PendingProposal;
 import io.quorate.runtime.proposal.ProposalRouter;
 import io.quorate.runtime.read.ChangeFeed;
 import io.quorate.runtime.read.LeaseReads;
+import io.quorate.runtime.read.PendingRead;
 import io.quorate.runtime.read.QueuedReads;
 import io.quorate.runtime.read.ReadRouter;
+import io.quorate.runtime.request.AnswerWait;
 import io.quorate.runtime.request.CallbackExecutor;
+import io.quorate.runtime.request.PendingRequest;
 import io.quorate.runtime.request.RefusedRequests;
 import io.quorate.runtime.request.RequestTracker;
+import io.quorate.runtime.request.TimeoutCounter;
 import io.quorate.runtime.service.LeaderServiceRegistry;
 import io.quorate.runtime.snapshot.SnapshotParts;
 import io.quorate.runtime.start.NodeSettings;
 import io.quorate.runtime.storage.SnapshotSpace;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.Transport;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -151,8 +157,24 @@ final class NodeParts<C, R> {
         digests);
     // Without verdicts, nobody would tell this server what has become of its digest.
     catchUp = new CatchUpRead(node, leaderMonitor, () -> options.verdicts() && apply.onCaughtUp());
+    TimeoutCounter timeouts = new TimeoutCounter(NodeParts::needsQuorum, server.health.timeouts());
+    requests = new RequestTracker(callbacks, workers, timeouts);
+    coalescing = new CoalescingPolicy(
+        node, core, options, server.busyGroups, requests, memory, apply.callers(), apply::wake);
+    gate = new RequestGate(server.self(), core, urgent, requests);
+    refused = new RefusedRequests(handle, workers, callbacks);
+    proposals = ProposalRouter.of(node, callbacks, refused, memory.unwritten, urgent, random);
+    reads = new ReadRouter(node, refused, start.lastApplied(), isWitness);
+    List<AnswerWait> answers = new ArrayList<>(proposals.forwarding().answers());
+    answers.add(reads.answers());
     service = new ServiceMonitor(
-        node, core, WaitLimits.of(options), server.waits, server.health.contacts());
+        node,
+        core,
+        WaitLimits.of(options),
+        server.waits,
+        server.health.contacts(),
+        timeouts,
+        answers);
     health = new NodeHealth(
         node,
         service,
@@ -162,13 +184,6 @@ final class NodeParts<C, R> {
         catchUp,
         leaderServices::whyFailing,
         apply::keyRoom);
-    requests = new RequestTracker(callbacks, workers);
-    coalescing = new CoalescingPolicy(
-        node, core, options, server.busyGroups, requests, memory, apply.callers(), apply::wake);
-    gate = new RequestGate(server.self(), core, urgent, requests);
-    refused = new RefusedRequests(handle, workers, callbacks);
-    proposals = ProposalRouter.of(node, callbacks, refused, memory.unwritten, urgent, random);
-    reads = new ReadRouter(node, refused, start.lastApplied(), isWitness);
     leaseReads = new LeaseReads(node.applier(), loop);
     queuedReads = new QueuedReads(node, requests, apply::whenAnswered);
     changes = new ChangeFeed(handle, server.log.loader(), apply::skipped);
@@ -182,5 +197,12 @@ final class NodeParts<C, R> {
                 transport.addressForClients()),
             settings.stateMachine().version()),
         digests.replay()::isPending);
+  }
+
+  /** Returns whether a request is a command or a linearizable read that only the group delays. */
+  private static boolean needsQuorum(PendingRequest<?> request) {
+    return request instanceof PendingProposal<?, ?> command
+        ? !command.lacksKeys()
+        : request instanceof PendingRead<?> read && read.promisesNewest();
   }
 }

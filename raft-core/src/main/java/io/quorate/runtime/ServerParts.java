@@ -11,11 +11,13 @@ import io.quorate.runtime.context.NodeEvent;
 import io.quorate.runtime.context.NodeObserver;
 import io.quorate.runtime.feature.Feature;
 import io.quorate.runtime.feature.MemberFeatures;
+import io.quorate.runtime.health.PauseMonitor;
 import io.quorate.runtime.health.ServerHealth;
 import io.quorate.runtime.health.SharedWaits;
 import io.quorate.runtime.multigroup.CoalescedHeartbeat;
 import io.quorate.runtime.multigroup.ElectionLimiter;
 import io.quorate.runtime.network.MessageSender;
+import io.quorate.runtime.network.ServerContacts;
 import io.quorate.runtime.pace.BackgroundPace;
 import io.quorate.runtime.storage.FullDiskSnapshotBudget;
 import io.quorate.runtime.storage.ServerResources;
@@ -47,6 +49,9 @@ final class ServerParts {
   final BusyGroups busyGroups = new BusyGroups();
   final SharedWaits waits;
 
+  /** The worker of the {@link PauseMonitor}, or null in virtual time. */
+  private final Workers.@Nullable Worker<Runnable> pauseTimer;
+
   /** Results of clients' commands that do not fit into their sessions. */
   final ResultCache results = ResultCache.ofServer();
 
@@ -72,8 +77,21 @@ final class ServerParts {
     waits = new SharedWaits(server -> support.hasLastSupported(server, Feature.WAITS, false));
     log = new SharedLog(resources, workers, sender, groups);
     pace = new BackgroundPace(workers, log.syncs(), log.disk()::spareBytes);
-    health = new ServerHealth(transport, resources.storage(), log.disk(), log.syncs(), workers);
+    // A feature counts only for three seconds after the question about it.
+    ServerContacts contacts = new ServerContacts(
+        server -> support.hasLastSupported(server, Feature.EXTENSION_MESSAGES, false)
+            && !support.supports(server, Feature.EXTENSION_MESSAGES));
+    pauseTimer = workers.startsThreads() ? workers.worker("heartbeats") : null;
+    health = new ServerHealth(
+        transport, resources.storage(), log.disk(), log.syncs(), workers, contacts);
     events = GroupEventAggregator.on(self(), workers);
+  }
+
+  void monitorPauses(Workers.FailureHandler<Runnable> onFailure) {
+    if (pauseTimer != null) {
+      pauseTimer.start(new PauseMonitor(workers, health.pauses()), onFailure);
+      pauseTimer.post(() -> {});
+    }
   }
 
   NodeId self() {
@@ -97,6 +115,9 @@ final class ServerParts {
   void close(Duration limit) {
     heartbeat.close(limit);
     support.close(limit);
+    if (pauseTimer != null) {
+      pauseTimer.close(limit);
+    }
     log.close(limit);
     events.close();
   }

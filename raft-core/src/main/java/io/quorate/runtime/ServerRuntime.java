@@ -147,6 +147,7 @@ public sealed class ServerRuntime permits SingleNodeServer {
   private void startWorkers() {
     parts.log.start(this::stopAll);
     parts.support.start(this::stopAll);
+    parts.monitorPauses(this::stopAll);
   }
 
   private void startHeartbeat(long life) {

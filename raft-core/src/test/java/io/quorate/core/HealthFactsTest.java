@@ -75,6 +75,22 @@ class HealthFactsTest {
   }
 
   @Test
+  @DisplayName("an answer that may be late shows no clock that is behind")
+  void lateAnswer() {
+    long later = 30_000_000_000L;
+    ClusterClock clocks = new ClusterClock(A, 0, 0);
+    clocks.onOwnClock(1_000, 0);
+    clocks.onRefusal(B, 1_000, later);
+    assertThat(clocks.comparedWithOwn()).isEmpty();
+    clocks.onHeard(B, 1_000, later);
+    assertThat(clocks.comparedWithOwn()).isEmpty();
+
+    clocks.onRoundBegun(1, later);
+    clocks.onRoundAnswered(B, 1, later);
+    assertThat(clocks.comparedWithOwn()).isEqualTo(Map.of(B, -30_000L));
+  }
+
+  @Test
   @DisplayName("a full disk shows in the status, and asks once for a snapshot")
   void fullDisk() {
     server.step(new Input.DiskFull(true));

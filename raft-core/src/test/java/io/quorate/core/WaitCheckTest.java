@@ -409,6 +409,22 @@ class WaitCheckTest {
   }
 
   @Test
+  @DisplayName("commits that are slow again and again count together, if callers time out")
+  void standingQueue() {
+    hasCallers = false;
+    follow(B);
+    for (int i = 0; i < 5; i++) {
+      assertThat(questionAfter(3)).isEqualTo(Signal.WAITING);
+      serveThenStall(1);
+    }
+    server.step(new Input.RequestsWaiting(0, true, 0, leaderAnswers));
+    assertThat(questionAfter(3)).isEqualTo(Signal.CHALLENGE);
+
+    serveThenStall(40);
+    assertThat(questionAfter(3)).as("once, after a calm time").isEqualTo(Signal.WAITING);
+  }
+
+  @Test
   @DisplayName("a heartbeat of the leader's server shows that no large entry is in the way")
   void serverHeartbeat() {
     follow(B);
@@ -541,6 +557,7 @@ class WaitCheckTest {
 
     assertThat(server.core.status().commitIndex()).isEqualTo(1);
     assertThat(server.core.waits().forEntries()).isEqualTo(9 * T);
+    assertThat(server.core.waits().ofSlowestStep()).isEqualTo(9 * T);
     assertThat(server.core.waits().committedAt()).isZero();
     assertThat(server.core.waits().groupSlowAt()).isNegative();
     assertThat(server.core.waits().otherServedAt()).isEqualTo(server.now);

@@ -4,10 +4,13 @@ package io.quorate.micrometer;
 import io.quorate.Health;
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
+import io.quorate.text.FindingKind;
+import io.quorate.text.FindingKind.Trait;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** The health of a server as numbers, with the time since which each finding has been seen. */
 final class HealthReading {
@@ -15,38 +18,12 @@ final class HealthReading {
   private static final String OTHER = "other";
 
   /** The values of the tag {@code kind}. They are fixed, so each series exists before its fault. */
-  static final List<String> KINDS = List.of(
-      "no-answer",
-      "unreachable",
-      "loopback",
-      "no-leader",
-      "no-cluster",
-      "two-clusters",
-      "majority-lost",
-      "disk-slow",
-      "disk-low",
-      "disk-full",
-      "files-gone",
-      "disk-lost",
-      "behind",
-      "state-machine",
-      "backlog",
-      "no-commit",
-      "not-serving",
-      "leader-service",
-      "snapshot-failed",
-      "undecided-command",
-      "clock",
-      "time-ahead",
-      "certificate",
-      "too-many-clients",
-      "keys-low",
-      "old-version",
-      "no-extensions",
-      "state-differs",
-      "stopped",
-      "removed",
-      OTHER);
+  static final List<String> KINDS = Stream.concat(
+          Stream.of(FindingKind.values())
+              .map(FindingKind::id)
+              .filter(kind -> !Trait.OF_CLI.isOf(kind)),
+          Stream.of(OTHER))
+      .toList();
 
   /** The reading before the first one. */
   static final HealthReading NONE = new HealthReading(false, false, Map.of(), 0);

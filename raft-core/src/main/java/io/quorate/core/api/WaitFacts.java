@@ -9,6 +9,9 @@ public interface WaitFacts {
   /** Returns for how many nanoseconds this server has lacked an entry that is committed. */
   long forEntries();
 
+  /** Returns the longest wait of an entry for its commit, its arrival or the state machine. */
+  long ofSlowestStep();
+
   /** Returns the last time at which commits or heartbeats were slow, or no leader was known. */
   long groupSlowAt();
 

@@ -45,6 +45,10 @@ final class ClockEstimate {
     return hasUpperBound;
   }
 
+  boolean isNarrowerThan(long millis) {
+    return hasUpperBound && most - least < millis;
+  }
+
   /** Notes an answer to a request of any age. */
   void onHeard(long clock, long now) {
     least = clock - now;

@@ -51,6 +51,9 @@ public final class ClusterClock {
   /** Largest difference between two clocks that count as right. */
   private static final long SKEW_MILLIS = 1000;
 
+  /** Width of a range from which it does not show that a clock is behind. */
+  private static final long MAX_DOUBT_MILLIS = 3000;
+
   private final NodeId self;
   private final Map<NodeId, ClockEstimate> clocks = new TreeMap<>();
   private final MonotonicEntryTime running;
@@ -185,13 +188,18 @@ public final class ClusterClock {
 
   /**
    * Returns by how many milliseconds the clock of each other server is ahead of that of this one.
-   * Unknown clocks are missing.
+   * Unknown clocks are missing, and so are those that may seem behind only because of late answers.
    */
   public Map<NodeId, Long> comparedWithOwn() {
     Map<NodeId, Long> ahead = new TreeMap<>();
     ClockEstimate own = clocks.get(self);
     if (own != null) {
-      clocks.forEach((server, clock) -> ahead.put(server, clock.earliest(0) - own.earliest(0)));
+      clocks.forEach((server, clock) -> {
+        long least = clock.earliest(0) - own.earliest(0);
+        if (least >= 0 || clock.isNarrowerThan(MAX_DOUBT_MILLIS)) {
+          ahead.put(server, least);
+        }
+      });
       ahead.remove(self);
     }
     return ahead;

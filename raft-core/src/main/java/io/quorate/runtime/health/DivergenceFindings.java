@@ -7,6 +7,7 @@ import io.quorate.message.StateCheck.Blame;
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
 import io.quorate.model.StateDifference;
+import io.quorate.text.FindingKind;
 import org.jspecify.annotations.Nullable;
 
 /** The findings about states that differ. */
@@ -59,6 +60,6 @@ public final class DivergenceFindings {
   }
 
   private static Finding finding(NodeId server, String problem, String advice) {
-    return new Finding("state-differs", server, problem, advice);
+    return new Finding(FindingKind.STATE_DIFFERS.id(), server, problem, advice);
   }
 }

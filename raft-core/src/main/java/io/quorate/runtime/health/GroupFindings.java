@@ -5,6 +5,7 @@ import io.quorate.Health;
 import io.quorate.model.Finding;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
+import io.quorate.text.FindingKind.Trait;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,8 +16,6 @@ import java.util.regex.Pattern;
 
 /** Merges the findings of a server's groups, so that each problem appears once with its groups. */
 final class GroupFindings {
-  /** The kinds whose reason is a matter of the whole server, and so the same in all groups. */
-  private static final Set<String> ONE_REASON = Set.of("no-answer", "clock", "removed");
 
   /** A time, an index or the id of a group, in which the texts of one reason differ. */
   private static final Pattern NUMBER = Pattern.compile("\\bg?\\d[\\d.]*");
@@ -39,13 +38,13 @@ final class GroupFindings {
     Finding toFinding() {
       boolean isNamed = groups.size() == 1
           && !firstGroup.equals(GroupId.FIRST)
-          && LocalFindings.NAME_THEIR_GROUP.contains(first.kind());
+          && Trait.NAMES_GROUP.isOf(first.kind());
       String problem = first.problem() + (isNamed ? "" : " This problem affects " + groups + ".");
       return new Finding(first.kind(), first.server(), problem, advice());
     }
 
     private String advice() {
-      return reasons.size() == 1 || ONE_REASON.contains(first.kind())
+      return reasons.size() == 1 || Trait.ONE_REASON.isOf(first.kind())
           ? first.advice()
           : first.advice() + " This reason and advice are those of group " + firstGroup.value()
               + ". Some other groups have their own reasons: see \"quorate status --group N\", or"

@@ -5,6 +5,7 @@ import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
 import io.quorate.session.KeyLimits;
 import io.quorate.session.KeyTableCapacity;
+import io.quorate.text.FindingKind;
 import io.quorate.text.LegacyPhrases;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The finding that a group will soon refuse commands with new idempotency keys, or does so. */
 final class KeyTableFullFinding {
-  private static final String KIND = "keys-low";
+  private static final String KIND = FindingKind.KEYS_LOW.id();
   private static final String NEARLY_FULL =
       LegacyPhrases.KEYS_NEARLY_FULL + KeyTableCapacity.NEARLY_FULL_PERCENT + "% of the ";
   private static final MathContext DIGITS = new MathContext(3, RoundingMode.DOWN);

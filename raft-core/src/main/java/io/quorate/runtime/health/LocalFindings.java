@@ -13,10 +13,10 @@ import io.quorate.model.GroupId;
 import io.quorate.model.Member;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
+import io.quorate.text.FindingKind;
 import io.quorate.text.LegacyPhrases;
 import io.quorate.text.Silence;
 import java.util.List;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -26,18 +26,6 @@ import org.jspecify.annotations.Nullable;
 final class LocalFindings {
   /** Longest time for which a command may take without being a problem. */
   private static final long APPLY_NANOS = TimeUnit.SECONDS.toNanos(5);
-
-  /** The kinds whose problem names the group, unless that is the first one. */
-  static final Set<String> NAME_THEIR_GROUP = Set.of(
-      "stopped",
-      "no-leader",
-      "state-machine",
-      "undecided-command",
-      "snapshot-failed",
-      "backlog",
-      "no-commit",
-      "not-serving",
-      "leader-service");
 
   private static final String MAJORITY_LOST =
       "follow \"The majority is lost\" in docs/operate/recovery.md.";
@@ -89,7 +77,7 @@ final class LocalFindings {
       long now) {
     if (status.removed()) {
       return finding(
-          "removed",
+          FindingKind.REMOVED,
           status,
           status.self() + " has been removed from the cluster.",
           "Stop it, or add it again.");
@@ -119,12 +107,12 @@ final class LocalFindings {
         "Follow \"A command is undecided\" in docs/operate/recovery.md before you restart it.";
     };
     String problem = nameOf(status.self()) + " has stopped: " + status.stopReason() + ".";
-    return advice == null ? null : finding("stopped", status, problem, advice);
+    return advice == null ? null : finding(FindingKind.STOPPED, status, problem, advice);
   }
 
   private static Finding noCluster(CoreStatus status, String reason) {
     return finding(
-        "no-cluster",
+        FindingKind.NO_CLUSTER,
         status,
         reason + ". No cluster has it as a member.",
         "Start the group on all its seeds. If their cluster runs already, add " + status.self()
@@ -137,7 +125,7 @@ final class LocalFindings {
     NodeId self = status.self();
     if (configuration.isEmpty() || status.lostDisk() || isReturning(self, configuration)) {
       return finding(
-          "no-leader",
+          FindingKind.NO_LEADER,
           status,
           nameOf(self) + " has lost its data, and no leader sends it the log.",
           "Look at the servers that still have their data. If they have a leader, add " + self
@@ -150,7 +138,7 @@ final class LocalFindings {
     if (!lost.isEmpty() && !Quorum.isReached(configuration, voter -> !lost.contains(voter))) {
       // All servers that still have their data name the same server, so that this appears once.
       return new Finding(
-          "majority-lost",
+          FindingKind.MAJORITY_LOST.id(),
           lost.first(),
           FindingTexts.names(List.copyOf(lost))
               + (lost.size() == 1 ? " has lost its disk" : " have lost their disks")
@@ -161,7 +149,7 @@ final class LocalFindings {
         .filter(voter -> !voter.equals(status.self()) && whyUnreachable.apply(voter) != null)
         .toList();
     return finding(
-        "no-leader",
+        FindingKind.NO_LEADER,
         status,
         nameOf(status.self()) + " has known no leader for " + FindingTexts.time(missingFor)
             + (unreachable.isEmpty()
@@ -180,7 +168,7 @@ final class LocalFindings {
         : "State machine " + group.value() + " of " + status.self();
     if (healthFacts.undoneCommand() > 0) {
       return finding(
-          "state-machine",
+          FindingKind.STATE_MACHINE,
           status,
           machine + " has applied entry " + FindingTexts.number(healthFacts.undoneCommand())
               + ", which counts as failed, and waits for a snapshot of the leader.",
@@ -193,7 +181,7 @@ final class LocalFindings {
     boolean isBusy = healthFacts.applyingSince() != Long.MAX_VALUE;
     if (isBusy && status.lastApplied() >= status.commitIndex()) {
       return finding(
-          "state-machine",
+          FindingKind.STATE_MACHINE,
           status,
           machine + " has let reads wait for "
               + FindingTexts.time(now - healthFacts.applyingSince()) + ".",
@@ -201,7 +189,7 @@ final class LocalFindings {
               + " jstack.");
     }
     return finding(
-        "state-machine",
+        FindingKind.STATE_MACHINE,
         status,
         isBusy
             ? machine + " has worked on " + entry + " for "
@@ -217,7 +205,7 @@ final class LocalFindings {
     String missing =
         open.missing().isEmpty() ? "another server" : FindingTexts.names(open.missing());
     return finding(
-        "undecided-command",
+        FindingKind.UNDECIDED_COMMAND,
         status,
         nameOf(status.self()) + " has failed on entry " + open.index() + " (" + open.reason()
             + "). The cluster applies nothing and waits for " + missing
@@ -229,7 +217,7 @@ final class LocalFindings {
   /** Returns the finding of a node whose snapshots fail for this reason. */
   Finding snapshotFailed(CoreStatus status, String reason) {
     return finding(
-        "snapshot-failed",
+        FindingKind.SNAPSHOT_FAILED,
         status,
         nameOf(status.self()) + " cannot take snapshots, so its log grows: " + reason
             + (reason.endsWith(".") ? "" : "."),
@@ -240,7 +228,7 @@ final class LocalFindings {
   /** Returns the finding of a node that cannot copy its database for a follower. */
   Finding copyFailed(CoreStatus status, String reason) {
     return finding(
-        "snapshot-failed",
+        FindingKind.SNAPSHOT_FAILED,
         status,
         nameOf(status.self()) + " cannot copy its database, which a follower needs: " + reason
             + ".",
@@ -251,7 +239,7 @@ final class LocalFindings {
   /** Returns the finding of a node whose backlog outlasts the request timeout. */
   Finding backlog(CoreStatus status, Backlog backlog) {
     return finding(
-        "backlog",
+        FindingKind.BACKLOG,
         status,
         nameOf(status.self()) + " needs about " + FindingTexts.time(backlog.waitNanos())
             + " to apply its backlog of " + FindingTexts.number(backlog.entries())
@@ -275,7 +263,7 @@ final class LocalFindings {
         + " large messages.";
     if (verdict.forCommit() > 0 && status.role() == RaftRole.LEADER) {
       return finding(
-          "no-commit",
+          FindingKind.NO_COMMIT,
           status,
           nameOf(self) + " has waited " + FindingTexts.time(verdict.forCommit())
               + " for a quorum to store entry " + FindingTexts.number(status.commitIndex() + 1)
@@ -295,7 +283,7 @@ final class LocalFindings {
       problem = " has waited " + FindingTexts.time(verdict.forCommit()) + " for a commit";
     }
     return finding(
-        "not-serving",
+        FindingKind.NOT_SERVING,
         status,
         nameOf(self) + problem + ".",
         verdict.isOut()
@@ -306,15 +294,16 @@ final class LocalFindings {
   /** Returns the finding of a leader whose service has failed to start for this reason. */
   Finding serviceFailed(CoreStatus status, String reason) {
     return finding(
-        "leader-service",
+        FindingKind.LEADER_SERVICE,
         status,
         nameOf(status.self()) + " leads, but a leader service does not start: " + reason + ".",
         "Repair the cause. The server tries again every few seconds. If only " + status.self()
             + " has the problem, transfer the leadership.");
   }
 
-  private static Finding finding(String kind, CoreStatus status, String problem, String advice) {
-    return new Finding(kind, status.self(), problem, advice);
+  private static Finding finding(
+      FindingKind kind, CoreStatus status, String problem, String advice) {
+    return new Finding(kind.id(), status.self(), problem, advice);
   }
 
   /** Returns whether a member waits for its vote, after a loss of its disk or a restored backup. */

@@ -11,6 +11,7 @@ import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.network.ServerContacts;
 import io.quorate.runtime.network.ServerContacts.Contact;
+import io.quorate.text.FindingKind;
 import io.quorate.text.LegacyPhrases;
 import io.quorate.text.Silence;
 import java.util.ArrayList;
@@ -111,7 +112,7 @@ final class MemberFindings {
     if (silence >= patience) {
       String why = whyUnreachable.apply(id);
       return new Finding(
-          "no-answer",
+          FindingKind.NO_ANSWER.id(),
           id,
           id + " has not answered for " + FindingTexts.time(silence)
               + (why == null ? "." : " (" + why + LegacyPhrases.AFTER_LINK_REASON),
@@ -120,7 +121,7 @@ final class MemberFindings {
     boolean isReturning = LocalFindings.isReturning(id, status.configuration());
     if (member.lostDisk() || isReturning) {
       return new Finding(
-          "disk-lost",
+          FindingKind.DISK_LOST.id(),
           id,
           id + (isReturning ? " began with an empty disk" : " has lost its disk")
               + ", and has no vote.",
@@ -163,7 +164,7 @@ final class MemberFindings {
     return now - present.since < STUCK_NANOS
         ? null
         : new Finding(
-            "behind",
+            FindingKind.BEHIND.id(),
             member.id(),
             member.id() + " is " + FindingTexts.number(missing)
                 + " entries behind and receives none.",
@@ -219,7 +220,7 @@ final class MemberFindings {
     return ahead < MAX_CLOCK_MILLIS
         ? null
         : new Finding(
-            "time-ahead",
+            FindingKind.TIME_AHEAD.id(),
             status.self(),
             "The time of the entries is " + FindingTexts.time(TimeUnit.MILLISECONDS.toNanos(ahead))
                 + " ahead of the clocks. It stands still until they catch up, so nothing expires.",
@@ -231,7 +232,7 @@ final class MemberFindings {
   private @Nullable Long clockAhead(NodeId member, HealthFacts healthFacts) {
     Contact contact = contacts.of(member);
     // A conditional expression would fail if the clock is unknown.
-    if (contact != null) {
+    if (contact != null && (contact.clockAhead() >= 0 || !contacts.mayBeLate(member))) {
       return contact.clockAhead();
     }
     return healthFacts.clocks().get(member);
@@ -262,7 +263,7 @@ final class MemberFindings {
       if (difference >= MAX_CLOCK_MILLIS) {
         String time = FindingTexts.time(TimeUnit.MILLISECONDS.toNanos(difference));
         findings.add(new Finding(
-            "clock",
+            FindingKind.CLOCK.id(),
             server,
             ahead.size() == 2
                 ? "The clocks of " + FindingTexts.names(List.copyOf(ahead.keySet())) + " differ by "

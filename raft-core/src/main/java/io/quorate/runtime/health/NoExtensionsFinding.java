@@ -4,13 +4,14 @@ package io.quorate.runtime.health;
 import io.quorate.model.Finding;
 import io.quorate.spi.LogStorage;
 import io.quorate.spi.Transport;
+import io.quorate.text.FindingKind;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The finding that the application's own transport or log turns features off. */
 final class NoExtensionsFinding {
-  static final String KIND = "no-extensions";
+  static final String KIND = FindingKind.NO_EXTENSIONS.id();
 
   private NoExtensionsFinding() {}
 

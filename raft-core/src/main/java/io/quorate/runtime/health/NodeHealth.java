@@ -116,6 +116,9 @@ public final class NodeHealth {
     if (problem == null && status.stopReason() == null) {
       problem = own.waiting(status, verdict, mayLackEntries);
     }
+    if (problem == null && status.stopReason() == null) {
+      problem = DegradedFinding.ofTimeouts(status.self(), service.timeouts(), now);
+    }
     if (problem != null) {
       findings.add(0, problem);
     }

@@ -6,12 +6,13 @@ import io.quorate.client.BuiltInMachine;
 import io.quorate.core.api.CoreStatus;
 import io.quorate.model.Finding;
 import io.quorate.model.GroupId;
+import io.quorate.text.FindingKind;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** The finding that a group of the structures does not use the latest version of this release. */
 public final class OldVersionFinding {
-  static final String KIND = "old-version";
+  static final String KIND = FindingKind.OLD_VERSION.id();
 
   /** Time in which a leader raises the version by itself after a bootstrap. */
   private static final long BOOTSTRAP_NANOS = TimeUnit.SECONDS.toNanos(10);

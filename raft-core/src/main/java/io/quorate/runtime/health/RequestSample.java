@@ -9,9 +9,8 @@ import io.quorate.runtime.request.PendingRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures how long the requests of one kind wait, by following one of them at a time. The waits of
- * requests that time out in a row add up, so that callers with short timeouts count too. The wait
- * of a caller with a long timeout counts less in proportion. Only the loop uses an object.
+ * Measures how long the requests of one kind wait, by following one of them at a time. The wait of
+ * a caller with a long timeout counts less in proportion. Only the loop uses an object.
  */
 final class RequestSample {
   private final WaitLimits limits;
@@ -21,27 +20,25 @@ final class RequestSample {
   /** The request to follow next. At a low rate, no new one may come for a long time. */
   private @Nullable PendingRequest<?> newest;
 
-  /** Wait of the request when it was last seen open, with that of the timeouts before it. */
+  /** Wait of the request when it was last seen open. */
   private long present;
-
-  /** The same without the timeouts before it. */
-  private long own;
 
   /** Wait of the request before, which counts until another one has ended or none follows. */
   private long previous;
 
   private long endedAt = NEVER;
-  private long timedOutAt = NEVER;
+  private boolean hasLastTimedOut;
+
+  /** Time since which all requests have timed out beside slow work, or NEVER. */
+  private long failingSince = NEVER;
 
   RequestSample(WaitLimits limits) {
     this.limits = limits;
   }
 
   void offer(PendingRequest<?> next) {
-    if (next.deadline - next.madeAt >= limits.prompt()) {
-      newest = next;
-      request = request == null ? next : request;
-    }
+    newest = next;
+    request = request == null ? next : request;
   }
 
   /** Returns the wait in nanoseconds. */
@@ -55,30 +52,35 @@ final class RequestSample {
     boolean isDone = isDone(open) && !(now >= open.deadline && open.isExpired());
     if (!isDone) {
       double weight = Math.min(1, (double) limits.timeout() / (open.deadline - open.madeAt));
-      own = (long) (weight * (now - open.madeAt));
-      present = timedOutAt == endedAt
-          ? previous + (long) (weight * (now - Math.max(endedAt, open.madeAt)))
-          : own;
+      present = (long) (weight * (now - open.madeAt));
     }
     if (isDone || now >= open.deadline) {
       request = newest == null || isDone(newest) || now >= newest.deadline ? null : newest;
       newest = null;
-      previous = isDone ? own : present;
-      own = 0;
+      previous = present;
       present = 0;
       endedAt = now;
-      timedOutAt = isDone ? timedOutAt : now;
+      hasLastTimedOut = !isDone;
     }
     return Math.max(previous, present);
+  }
+
+  /**
+   * Returns for how long all requests have timed out, counted from when their work was first slow.
+   * Returns 0 unless it is slow now. A request has several steps, and none alone may reach a limit.
+   */
+  long failingFor(boolean isWorkSlow, long now) {
+    if (!hasLastTimedOut || now - endedAt >= limits.timeout()) {
+      failingSince = NEVER;
+    } else if (isWorkSlow && failingSince == NEVER) {
+      failingSince = now;
+    }
+    return isWorkSlow && failingSince != NEVER ? endedAt - failingSince : 0;
   }
 
   /** The time of a query does not count: it is the application's own, and a hung one has a rule. */
   private static boolean isDone(PendingRequest<?> request) {
     return request.isOver() || (request instanceof PendingRead<?> read && read.isAtQuery());
-  }
-
-  boolean hasTimedOut(long now) {
-    return now - timedOutAt < limits.timeout();
   }
 
   /** Returns whether the wait may change although nothing happens. */

@@ -7,11 +7,14 @@ import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.metrics.SyncMeter;
 import io.quorate.runtime.network.ServerContacts;
+import io.quorate.runtime.request.RecentShare;
 import io.quorate.runtime.storage.DiskMonitor;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.LogStorage;
 import io.quorate.spi.Transport;
 import io.quorate.text.Failures;
+import io.quorate.text.FindingKind;
+import io.quorate.text.FindingKind.Trait;
 import io.quorate.text.SafeLogger;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -40,10 +43,18 @@ public final class ServerHealth {
   private final Workers workers;
   private final @Nullable Finding noExtensions;
   private final FindingLog log = new FindingLog();
-  private final ServerContacts contacts = new ServerContacts();
+  private final ServerContacts contacts;
+  private final RecentShare timeouts = new RecentShare();
+  private final RecentShare pauses = new RecentShare();
 
   public ServerHealth(
-      Transport transport, LogStorage storage, DiskMonitor disk, SyncMeter syncs, Workers workers) {
+      Transport transport,
+      LogStorage storage,
+      DiskMonitor disk,
+      SyncMeter syncs,
+      Workers workers,
+      ServerContacts contacts) {
+    this.contacts = contacts;
     this.workers = workers;
     this.transport = transport;
     this.disk = disk;
@@ -57,6 +68,16 @@ public final class ServerHealth {
   /** Returns the newest heartbeats of the other servers. */
   public ServerContacts contacts() {
     return contacts;
+  }
+
+  /** Returns the share of the requests of all groups that time out. */
+  public RecentShare timeouts() {
+    return timeouts;
+  }
+
+  /** Returns the share of the time for which the process stands still. */
+  public RecentShare pauses() {
+    return pauses;
   }
 
   /** Returns why this server has no connection to another one, or null. */
@@ -118,6 +139,7 @@ public final class ServerHealth {
     boolean isLive = counted.stream().allMatch(Health::live);
     List<Finding> found = findings();
     found.addAll(ofNodes);
+    addDegraded(found);
     if (noExtensions != null) {
       found.add(noExtensions);
     }
@@ -128,8 +150,22 @@ public final class ServerHealth {
     return new Health(isLive, waitsFor.isEmpty(), waitsFor, findings);
   }
 
+  /** Adds the pauses, or else the timeouts of groups that each have too few requests to judge. */
+  private void addDegraded(List<Finding> found) {
+    long now = workers.nanoTime();
+    Finding degraded = DegradedFinding.ofPauses(transport.self(), pauses, now);
+    if (degraded != null) {
+      found.removeIf(degraded::isSameAs);
+    } else if (found.stream().noneMatch(one -> Trait.EXPLAINS_TIMEOUTS.isOf(one.kind()))) {
+      degraded = DegradedFinding.ofTimeouts(transport.self(), timeouts, now);
+    }
+    if (degraded != null) {
+      found.add(degraded);
+    }
+  }
+
   private static boolean isRemoved(Health node) {
-    return node.findings().stream().anyMatch(finding -> finding.kind().equals("removed"));
+    return node.findings().stream().anyMatch(finding -> FindingKind.REMOVED.is(finding.kind()));
   }
 
   /**
@@ -138,7 +174,7 @@ public final class ServerHealth {
    */
   private boolean isExplained(Finding finding) {
     try {
-      return finding.kind().equals("no-answer") && transport.isCutOff(finding.server());
+      return FindingKind.NO_ANSWER.is(finding.kind()) && transport.isCutOff(finding.server());
     } catch (RuntimeException e) {
       Failures.log(LOG, "the transport does not say which servers others reach", e);
       return false;
@@ -167,7 +203,7 @@ public final class ServerHealth {
     }
     if (disk.lacksDescriptors()) {
       return new Finding(
-          "disk-full",
+          FindingKind.DISK_FULL.id(),
           self,
           "The process of " + self + " has no free file descriptors, so its log cannot open the"
               + " next file. It stores no further commands.",
@@ -176,7 +212,7 @@ public final class ServerHealth {
     }
     if (disk.isFull()) {
       return new Finding(
-          "disk-full",
+          FindingKind.DISK_FULL.id(),
           self,
           "The disk of " + self + " is full. It stores no further commands.",
           "Free some space. \"A disk is full\" in docs/operate/recovery.md says how much. Never"
@@ -189,7 +225,7 @@ public final class ServerHealth {
       return lowDiskFinding(self);
     }
     return new Finding(
-        "disk-slow",
+        FindingKind.DISK_SLOW.id(),
         self,
         isHanging
             ? "The disk of " + self + " has not completed an fsync for "
@@ -203,7 +239,7 @@ public final class ServerHealth {
     return missing <= 0
         ? null
         : new Finding(
-            "disk-low",
+            FindingKind.DISK_LOW.id(),
             self,
             "The disk of " + self + " is almost full. It lacks " + FindingTexts.bytes(missing)
                 + " for the next file of the log and another snapshot.",

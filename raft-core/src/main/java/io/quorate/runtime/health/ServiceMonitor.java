@@ -16,7 +16,11 @@ import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.network.BusyLinks;
 import io.quorate.runtime.network.ServerContacts;
 import io.quorate.runtime.read.PendingRead;
+import io.quorate.runtime.request.AnswerWait;
 import io.quorate.runtime.request.PendingRequest;
+import io.quorate.runtime.request.RecentShare;
+import io.quorate.runtime.request.TimeoutCounter;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -52,9 +56,15 @@ public final class ServiceMonitor {
   private final ServerContacts contacts;
   private final RequestSample commands;
   private final RequestSample reads;
+  private final TimeoutCounter timeouts;
+  private final List<AnswerWait> answers;
 
-  /** Wait of the requests as the core knows it. */
+  // The wait of the requests, and whether they fail, as the core knows it.
   private long ofRequests;
+  private boolean areFailing;
+
+  /** Term of the leader whose answers are awaited. */
+  private long term;
 
   /** A challenge has arrived, for which the core needs news about the leader. */
   private boolean wasChallenged;
@@ -87,7 +97,11 @@ public final class ServiceMonitor {
       RaftCore core,
       WaitLimits limits,
       SharedWaits shared,
-      ServerContacts contacts) {
+      ServerContacts contacts,
+      TimeoutCounter timeouts,
+      List<AnswerWait> answers) {
+    this.timeouts = timeouts;
+    this.answers = answers;
     this.self = node.self();
     this.links = node.sender().busyLinks();
     this.contacts = contacts;
@@ -134,28 +148,60 @@ public final class ServiceMonitor {
 
   /** Tells the core how long requests wait, unless they are prompt and have been so before. */
   public void beforeTasks(long now, Consumer<Input> toCore) {
-    long wait = Math.max(commands.measure(now), reads.measure(now));
-    wait = wait < limits.prompt() ? 0 : wait;
-    if (wait != ofRequests || wasChallenged) {
+    long sampled = Math.max(commands.measure(now), reads.measure(now));
+    long abandoned = ofAbandonedWork(now);
+    long wait = from(limits.prompt(), Math.max(sampled, abandoned));
+    boolean fail =
+        isOut || abandoned >= limits.prompt() || (sampled >= limits.failing() && hasTimedOut(now));
+    if (wait != ofRequests || fail != areFailing || wasChallenged) {
+      areFailing = fail;
       wasChallenged = false;
       ofRequests = wait;
       NodeId leader = core.leader();
       ServerContacts.Contact contact = leader == null ? null : contacts.of(leader);
       toCore.accept(new Input.RequestsWaiting(
           wait,
-          isOut || commands.hasTimedOut(now) || reads.hasTimedOut(now),
+          fail,
           contact == null ? NEVER : contact.heardAt(),
           leader != null && shared.canTell(leader)));
     }
   }
 
+  private boolean hasTimedOut(long now) {
+    return now - timeouts.timedOutAt() < limits.timeout();
+  }
+
+  /**
+   * Returns how long callers that have lately timed out would have to wait. So a short timeout
+   * neither hides a long wait, nor turns a short one into a fault.
+   */
+  private long ofAbandonedWork(long now) {
+    if (term != core.term()) {
+      term = core.term();
+      answers.forEach(AnswerWait::onNewTerm);
+    }
+    if (!hasTimedOut(now)) {
+      answers.forEach(AnswerWait::reset);
+      return 0;
+    }
+    long wait = waits.ofSlowestStep();
+    for (AnswerWait answer : answers) {
+      // Nobody repeats a lost message whose callers are gone, so only further timeouts extend this.
+      wait = Math.max(wait, answer.measure(now, limits.timeout()) - (now - timeouts.timedOutAt()));
+    }
+    return wait;
+  }
+
   /** Renews the verdict. Returns the time of the next call, or Long.MAX_VALUE. */
   public long tick(long now) {
+    boolean isLoopLate = now - dueAt >= limits.prompt();
     // A late loop may not have seen yet that the other servers wait too.
-    if ((waits.groupSlowAt() == now && core.leader() != null) || now - dueAt >= limits.prompt()) {
+    if ((waits.groupSlowAt() == now && core.leader() != null) || isLoopLate) {
       shared.onGroupSlow(now);
     }
-    long failing = from(limits.failing(), ofRequests);
+    boolean isSlow = (areFailing || isLoopLate) && ofRequests >= limits.slow();
+    long inVain = Math.max(commands.failingFor(isSlow, now), reads.failingFor(isSlow, now));
+    long failing = from(limits.failing(), Math.max(ofRequests, inVain));
     // Slow commits are no problem while they go on and the callers have time.
     boolean harms = now - movedAt(now) >= limits.failing() || failing > 0;
     long forCommit = harms ? from(limits.failing(), waits.forCommit()) : 0;
@@ -176,7 +222,7 @@ public final class ServiceMonitor {
     } else if (!verdict.equals(Assessment.SERVING)) {
       verdict = Assessment.SERVING;
     }
-    boolean isActive = isOut || commands.isActive() || reads.isActive();
+    boolean isActive = isOut || ofRequests > 0 || commands.isActive() || reads.isActive();
     dueAt = isActive ? now + limits.prompt() / 2 + 1 : Long.MAX_VALUE;
     return dueAt;
   }
@@ -219,6 +265,11 @@ public final class ServiceMonitor {
     NodeId leader = core.leader();
     return (leader != null && !serves.test(leader))
         || !Quorum.isReached(core.configurationAt(core.lastIndex()), serves);
+  }
+
+  /** Returns the share of the requests that time out. Safe for use by any thread. */
+  RecentShare timeouts() {
+    return timeouts.share();
   }
 
   /** Returns the last verdict. Safe for use by any thread. */

@@ -3,13 +3,17 @@ package io.quorate.runtime.health;
 
 import io.quorate.Health;
 import io.quorate.model.Finding;
+import io.quorate.text.FindingKind.Trait;
 import java.util.function.Predicate;
 
-/** The findings that preview 3 lacks, and with which a group still serves every request. */
+/** Keeps findings from the clients whose CLI would exit with 1 for them. */
 public final class Warnings {
   private Warnings() {}
 
-  /** Returns a health without these findings. */
+  /**
+   * Returns a health without the findings that preview 3 lacks, and with which a group still
+   * serves.
+   */
   public static Health removeFrom(Health health) {
     return without(health, Warnings::isWarning);
   }
@@ -19,7 +23,12 @@ public final class Warnings {
    * releases would exit with 1 for it.
    */
   public static Health removeLocal(Health health) {
-    return without(health, finding -> finding.kind().equals(NoExtensionsFinding.KIND));
+    return without(health, finding -> Trait.LOCAL.isOf(finding.kind()));
+  }
+
+  /** Returns a health without the findings for which a client must ask. */
+  public static Health removeUnasked(Health health) {
+    return without(health, finding -> Trait.ON_REQUEST.isOf(finding.kind()));
   }
 
   private static Health without(Health health, Predicate<Finding> isLeftOut) {
@@ -31,6 +40,6 @@ public final class Warnings {
   }
 
   private static boolean isWarning(Finding finding) {
-    return finding.kind().equals(OldVersionFinding.KIND) || KeyTableFullFinding.isOnlyNear(finding);
+    return Trait.ADVISORY.isOf(finding.kind()) || KeyTableFullFinding.isOnlyNear(finding);
   }
 }

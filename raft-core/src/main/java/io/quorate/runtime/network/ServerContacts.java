@@ -5,6 +5,7 @@ import io.quorate.model.NodeId;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,22 @@ public final class ServerContacts {
   public record Contact(long heardAt, long clockAhead) {}
 
   private final Map<NodeId, Contact> contacts = new ConcurrentHashMap<>();
+  private final Predicate<NodeId> answersLate;
+
+  /** Creates contacts over links whose delay is not known. */
+  public ServerContacts() {
+    this(server -> false);
+  }
+
+  /** Creates contacts that learn from this test to which servers a round trip takes seconds. */
+  public ServerContacts(Predicate<NodeId> answersLate) {
+    this.answersLate = answersLate;
+  }
+
+  /** Returns whether a server's heartbeats may be old, so that its clock only seems behind. */
+  public boolean mayBeLate(NodeId server) {
+    return answersLate.test(server);
+  }
 
   /** Notes a heartbeat, or the beginning of the contact to a server. */
   public void add(NodeId server, long heardAt, long clockAhead) {

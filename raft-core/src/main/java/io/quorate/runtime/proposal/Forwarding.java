@@ -14,6 +14,7 @@ import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.network.BusyLinks;
 import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.proposal.ForwardingWindow.Route;
+import io.quorate.runtime.request.AnswerWait;
 import io.quorate.runtime.request.FollowerRejections;
 import io.quorate.runtime.worker.Workers;
 import java.util.ArrayList;
@@ -133,6 +134,11 @@ public final class Forwarding {
   /** Returns the bytes of the commands in the chain that the present leader has not answered. */
   long unansweredBytes() {
     return chain.bytes();
+  }
+
+  /** Returns the waits for the answers to ordinary and to urgent commands. */
+  public List<AnswerWait> answers() {
+    return List.of(chain.answers, single.answers);
   }
 
   void onLeaderChanged() {

@@ -10,6 +10,7 @@ import io.quorate.message.ProposeResponse;
 import io.quorate.model.Bytes;
 import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
+import io.quorate.runtime.request.AnswerWait;
 import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,8 @@ final class ForwardingWindow {
 
   /** The messages by their numbers. All have the same route. */
   private final TreeMap<Long, ForwardedMessage> unanswered = new TreeMap<>();
+
+  final AnswerWait answers = new AnswerWait();
 
   private long bytes;
   private long last;
@@ -101,6 +104,7 @@ final class ForwardingWindow {
 
   void add(ForwardedMessage sent) {
     last = sent.number();
+    answers.onSent(last);
     unanswered.put(last, sent);
     bytes += sent.weight();
     deadline = Math.min(deadline, sent.repeatAt());
@@ -143,7 +147,11 @@ final class ForwardingWindow {
   /** Removes and returns the message that this answer belongs to, or returns null. */
   @Nullable
   ForwardedMessage answeredBy(ProposeResponse answer) {
-    ForwardedMessage sent = unanswered.get(WireSentinels.unchained(answer.request()));
+    long number = WireSentinels.unchained(answer.request());
+    if (number <= last) {
+      answers.onAnswered(number); // A higher number is of another series, or of an earlier process.
+    }
+    ForwardedMessage sent = unanswered.get(number);
     if (sent == null
         || !sent.message().to().equals(answer.from())
         || sent.message().term() != answer.term()) {

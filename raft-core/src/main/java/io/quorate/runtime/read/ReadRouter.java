@@ -8,6 +8,7 @@ import io.quorate.core.api.Effect;
 import io.quorate.core.api.ReadRequest;
 import io.quorate.core.api.Refusal;
 import io.quorate.runtime.context.NodeContext;
+import io.quorate.runtime.request.AnswerWait;
 import io.quorate.runtime.request.FollowerRejections;
 import io.quorate.runtime.request.RefusedRequests;
 import java.util.ArrayList;
@@ -19,6 +20,9 @@ public final class ReadRouter {
   private final RefusedRequests refused;
   private final WaitingReads waitingReads;
   private final boolean isWitness;
+
+  /** The wait for the core's confirmations. The time of a read serves as its number. */
+  private final AnswerWait answers = new AnswerWait();
 
   /**
    * Creates a router without reads.
@@ -52,9 +56,14 @@ public final class ReadRouter {
         refused.onRefused(read, obstacle);
       }
     } else {
+      answers.onSent(read.madeAt);
       return true;
     }
     return false;
+  }
+
+  public AnswerWait answers() {
+    return answers;
   }
 
   /** Takes reads that the core has confirmed. */
@@ -63,6 +72,7 @@ public final class ReadRouter {
     for (ReadRequest request : ready.reads()) {
       PendingRead<?> read = (PendingRead<?>) request;
       read.validUntil(ready.validUntil());
+      answers.onAnswered(read.madeAt);
       reads.add(read);
     }
     if (isWitness) {
@@ -84,8 +94,10 @@ public final class ReadRouter {
   }
 
   public void onFailed(Effect.ReadsFailed failed) {
-    for (ReadRequest read : failed.reads()) {
-      refused.onRefused((PendingRead<?>) read, failed.reason());
+    for (ReadRequest request : failed.reads()) {
+      PendingRead<?> read = (PendingRead<?>) request;
+      answers.onAnswered(read.madeAt);
+      refused.onRefused(read, failed.reason());
     }
   }
 

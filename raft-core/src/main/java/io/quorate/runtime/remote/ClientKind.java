@@ -7,6 +7,7 @@ import io.quorate.RaftStatus;
 import io.quorate.ServerReport;
 import io.quorate.client.ClientRequest;
 import io.quorate.client.LegacyClientField;
+import io.quorate.client.RequestFlag;
 import io.quorate.client.StatusFormat;
 import io.quorate.model.Bytes;
 import io.quorate.runtime.health.Warnings;
@@ -15,18 +16,28 @@ import io.quorate.runtime.health.Warnings;
 enum ClientKind {
   CURRENT,
 
+  /** A client that does not send {@link RequestFlag#ADVISORIES}. */
+  UP_TO_PREVIEW_6,
+
   /** See {@link LegacyClientField}. */
-  OLDER;
+  UP_TO_PREVIEW_3;
 
   static ClientKind of(ClientRequest request) {
-    return LegacyClientField.hasSent(request) ? OLDER : CURRENT;
+    if (LegacyClientField.hasSent(request)) {
+      return UP_TO_PREVIEW_3;
+    }
+    return RequestFlag.ADVISORIES.isAskedBy(request) ? CURRENT : UP_TO_PREVIEW_6;
   }
 
   /** Returns the present report about a node, in the {@link StatusFormat}. */
   Bytes reportAbout(RaftNode<?, ?> node) {
     RaftStatus status = node.status();
     Health health = Warnings.removeLocal(node.health());
-    return StatusFormat.write(
-        new ServerReport(status, this == OLDER ? Warnings.removeFrom(health) : health));
+    Health shown = switch (this) {
+      case CURRENT -> health;
+      case UP_TO_PREVIEW_6 -> Warnings.removeUnasked(health);
+      case UP_TO_PREVIEW_3 -> Warnings.removeFrom(health);
+    };
+    return StatusFormat.write(new ServerReport(status, shown));
   }
 }

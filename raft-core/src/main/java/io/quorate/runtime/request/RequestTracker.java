@@ -32,16 +32,19 @@ public final class RequestTracker {
 
   private final CallbackExecutor callbacks;
   private final OverdueRequests heldUp;
+  private final TimeoutCounter timeouts;
   private final CleanupSchedule purge = new CleanupSchedule();
   private long lastSweep = -SWEEP_NANOS;
   private @Nullable String endReason;
 
-  public RequestTracker(CallbackExecutor callbacks, Workers workers) {
+  public RequestTracker(CallbackExecutor callbacks, Workers workers, TimeoutCounter timeouts) {
+    this.timeouts = timeouts;
     this.callbacks = callbacks;
     this.heldUp = new OverdueRequests(workers);
   }
 
   public void add(PendingRequest<?> request) {
+    timeouts.onBegun(request);
     if (request.isEnded()) {
       return;
     }
@@ -76,11 +79,12 @@ public final class RequestTracker {
       for (PendingRequest<?> next = open.first();
           next != null && now - next.deadline >= 0;
           next = open.first()) {
-        failOverdue(next);
+        failOverdue(next, now);
         open.removeFirst();
       }
       bypassBlockedCallback(now);
     }
+    timeouts.endBatch(now);
     PendingRequest<?> next = open.first();
     while (next != null && next.isEnded()) {
       open.removeFirst();
@@ -92,8 +96,11 @@ public final class RequestTracker {
     return next == null ? Long.MAX_VALUE : Math.max(lastSweep + SWEEP_NANOS, next.deadline);
   }
 
-  private void failOverdue(PendingRequest<?> request) {
+  private void failOverdue(PendingRequest<?> request, long now) {
     if (!request.isEnded()) {
+      if (!request.isExpired()) {
+        timeouts.onTimeout(request, now);
+      }
       request.expire();
       overdue.add(request);
       callbacks.fail(request, request.timeout());

@@ -8,6 +8,7 @@ import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.LogStorage;
 import io.quorate.text.Failures;
 import io.quorate.text.FileDescriptors;
+import io.quorate.text.FindingKind;
 import io.quorate.text.SafeLogger;
 import java.io.IOException;
 import java.util.Optional;
@@ -101,7 +102,7 @@ public final class DiskMonitor {
       return null; // A new snapshot needs space first.
     }
     return new Finding(
-        "files-gone",
+        FindingKind.FILES_GONE.id(),
         self,
         self + " has lost " + file + ": the file was deleted, moved or replaced."
             + (ofLog != null ? " " + self + " stores no further commands." : ""),

@@ -30,7 +30,8 @@ class MemberFindingsTest {
   private static final NodeId C = NodeId.of("c");
   private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
-  private final ServerContacts contacts = new ServerContacts();
+  private boolean isCongested;
+  private final ServerContacts contacts = new ServerContacts(server -> isCongested);
   private final MemberFindings members = new MemberFindings(3 * SECOND, contacts, server -> null);
 
   private static CoreStatus leader(long lastIndex, FollowerStatus... followers) {
@@ -142,5 +143,7 @@ class MemberFindingsTest {
     contacts.add(C, now, -70_000);
     assertThat(find(silent, healthFacts, now))
         .containsExactly("The clock of c is 70 s behind the others.");
+    isCongested = true;
+    assertThat(find(silent, healthFacts, now)).isEmpty();
   }
 }

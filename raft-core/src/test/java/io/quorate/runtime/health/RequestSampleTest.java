@@ -25,11 +25,11 @@ class RequestSampleTest {
   }
 
   @Test
-  void shortTimeoutsAddUpUntilNoRequestFollows() {
+  void aWaitCountsUntilNoRequestFollows() {
     request(0, 30);
     request(20, 50);
     assertThat(sample.measure(30)).isEqualTo(30);
-    assertThat(sample.measure(50)).isEqualTo(50);
+    assertThat(sample.measure(50)).isEqualTo(30);
     assertThat(sample.measure(60)).isZero();
     assertThat(sample.isActive()).isFalse();
   }
@@ -39,9 +39,21 @@ class RequestSampleTest {
     request(0, 100);
     assertThat(sample.measure(100)).isEqualTo(100);
     PendingRequest<String> next = request(108, 208);
-    assertThat(sample.measure(109)).isEqualTo(101);
+    assertThat(sample.measure(109)).isEqualTo(100);
     next.succeed("done");
     assertThat(sample.measure(110)).isEqualTo(1);
+  }
+
+  @Test
+  void timeoutsAddUpOnlyBesideSlowWork() {
+    for (int now = 10; now <= 100; now += 10) {
+      request(now - 10, now);
+      sample.measure(now);
+      assertThat(sample.failingFor(now >= 50, now)).isEqualTo(Math.max(0, now - 50));
+    }
+    request(100, 110).succeed("done");
+    sample.measure(101);
+    assertThat(sample.failingFor(true, 101)).isZero();
   }
 
   @Test

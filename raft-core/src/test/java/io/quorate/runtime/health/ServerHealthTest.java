@@ -11,6 +11,7 @@ import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.SteppedWorkers;
 import io.quorate.runtime.metrics.SyncMeter;
+import io.quorate.runtime.network.ServerContacts;
 import io.quorate.runtime.storage.DiskMonitor;
 import io.quorate.spi.Transport;
 import io.quorate.text.SafeLogger;
@@ -64,7 +65,8 @@ class ServerHealthTest {
       MemoryLogStorage.create(),
       new DiskMonitor(FaultyStorage.inMemory(), Optional::empty, workers, input -> {}),
       new SyncMeter("a", workers),
-      workers);
+      workers,
+      new ServerContacts());
 
   @Test
   @DisplayName("a finding is logged once while it lasts, and again after a long absence")

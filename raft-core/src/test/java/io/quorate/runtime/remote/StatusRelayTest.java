@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.RelayedStatus;
+import io.quorate.client.RequestFlag;
 import io.quorate.message.ExtensionMessage;
 import io.quorate.message.Message;
 import io.quorate.model.Bytes;
@@ -13,6 +14,7 @@ import io.quorate.model.GroupId;
 import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.SteppedWorkers;
+import io.quorate.wire.Fields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -58,6 +60,23 @@ class StatusRelayTest {
     answerAs(B);
     workers.pass(StatusRelay.TIMEOUT_NANOS);
     assertThat(answers).containsExactly("64 groups");
+  }
+
+  @Test
+  @DisplayName("the member learns whether the client takes advisories")
+  void passesFlag() {
+    ask(B);
+    var list = new ClientRequest.ListGroupsOf(B, 1);
+    a.ask(
+        B,
+        new ClientRequest(GroupId.FIRST, 1, list, RequestFlag.withAdvisories(list, Fields.NONE)),
+        answer -> {});
+
+    assertThat(sent)
+        .map(one ->
+            ClientRequest.fromBytes(RelayedStatus.of((ExtensionMessage) one).content()))
+        .map(RequestFlag.ADVISORIES::isAskedBy)
+        .containsExactly(false, true);
   }
 
   @Test

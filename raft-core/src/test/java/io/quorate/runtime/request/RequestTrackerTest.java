@@ -27,7 +27,8 @@ class RequestTrackerTest {
   private static final long SWEEP = TimeUnit.MILLISECONDS.toNanos(20);
 
   private final SteppedWorkers workers = new SteppedWorkers();
-  private final RequestTracker requests = new RequestTracker(callbacks(), workers);
+  private final RequestTracker requests =
+      new RequestTracker(callbacks(), workers, new TimeoutCounter(any -> true, new RecentShare()));
 
   private CallbackExecutor callbacks() {
     Workers.Worker<Runnable> worker = workers.worker("events");

@@ -7,8 +7,15 @@ import io.quorate.Codec;
 import io.quorate.Health;
 import io.quorate.RaftConfig;
 import io.quorate.StateMachine;
+import io.quorate.client.ClientRequest;
+import io.quorate.client.ClientResponse;
+import io.quorate.client.RequestFlag;
+import io.quorate.client.StatusFormat;
 import io.quorate.model.Bytes;
+import io.quorate.model.Finding;
+import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
+import io.quorate.wire.Fields;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -142,6 +149,56 @@ class ThinLinksTest {
     assertThat(cluster.latestTermLed()).isEqualTo(firstTerm);
     assertThat(unready).isEmpty();
     assertThat(findings).doesNotContain("no-commit", "not-serving");
+  }
+
+  @Test
+  @DisplayName("timeouts from 500 ms on are reported, but only to clients that ask for advisories")
+  void degraded() {
+    start(RaftConfig.DEFAULT);
+    cluster.network().slow(N2, N1, Duration.ofMillis(700).toNanos());
+    Fields advisories = RequestFlag.ADVISORIES.addTo(Fields.NONE);
+    readOnN2(Duration.ofMillis(499));
+    assertThat(reportedByN2(advisories)).isEmpty();
+    readOnN2(Duration.ofMillis(500));
+
+    assertThat(reportedByN2(advisories)).containsExactly("degraded");
+    assertThat(reportedByN2(Fields.NONE)).isEmpty();
+    assertThat(cluster.node(N2).health().ready()).isTrue();
+    assertThat(cluster.latestTermLed()).isEqualTo(firstTerm);
+  }
+
+  private void readOnN2(Duration timeout) {
+    for (int i = 0; i < 30; i++) {
+      CompletableFuture<?> read = cluster.node(N2).read(() -> 0, timeout);
+      cluster.advance(Duration.ofSeconds(1));
+      assertThat(read).isCompletedExceptionally();
+    }
+  }
+
+  private List<String> reportedByN2(Fields fields) {
+    var request = new ClientRequest(GroupId.FIRST, 1_000, new ClientRequest.Status(), fields);
+    Bytes answer = cluster.await(cluster.network().askAsOperator(N2, request.toBytes()));
+    return StatusFormat.read(ClientResponse.fromBytes(answer).content())
+        .health()
+        .findings()
+        .stream()
+        .map(Finding::kind)
+        .toList();
+  }
+
+  @Test
+  @DisplayName("one lost command with a short timeout is no long wait")
+  void lostCommand() {
+    start(RaftConfig.DEFAULT);
+    cluster.network().cut(N2, N1);
+    CompletableFuture<?> lost = cluster.node(N2).propose(Bytes.utf8("x"), Duration.ofMillis(500));
+    cluster.advance(Duration.ofMillis(600));
+    cluster.heal();
+    load(15);
+
+    assertThat(lost).isCompletedExceptionally();
+    assertThat(findings).isEmpty();
+    assertThat(cluster.latestTermLed()).isEqualTo(firstTerm);
   }
 
   @Test

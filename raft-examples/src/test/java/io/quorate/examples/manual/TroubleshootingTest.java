@@ -3,6 +3,7 @@ package io.quorate.examples.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.text.FindingKind;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,7 +18,6 @@ class TroubleshootingTest {
   private static final Pattern NAME = Pattern.compile("`([\\w-]+)`");
   private static final Pattern EXCEPTION =
       Pattern.compile("public [a-z ]*class (\\w+)\\s+extends \\w*(?:Exception|Error)\\b");
-  private static final Pattern FINDING = Pattern.compile("[Ff]inding\\(\\s*\"([a-z-]+)\"");
   private static final Pattern QUOTATION = Pattern.compile("(?m)^> (.+)");
   private static final Pattern COMMENT_LINE = Pattern.compile("(?m)^ *(?://|/?\\*).*");
   private static final Pattern ALERT = Pattern.compile("- alert: (\\w+)");
@@ -33,9 +33,9 @@ class TroubleshootingTest {
 
   /** The tests of the meters compare the page with their list of the servers' findings. */
   @Test
-  @DisplayName("every finding that a server or the tool creates by its name has a heading")
+  @DisplayName("every kind of finding has a heading")
   void findings() {
-    List<String> findings = find(FINDING, sources());
+    List<String> findings = Stream.of(FindingKind.values()).map(FindingKind::id).toList();
 
     assertThat(findings).contains("disk-slow", "not-running");
     assertThat(namesInHeadings()).containsAll(findings);

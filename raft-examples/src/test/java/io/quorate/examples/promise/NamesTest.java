@@ -2,6 +2,7 @@
 package io.quorate.examples.promise;
 
 import io.quorate.fixtures.Frozen;
+import io.quorate.text.FindingKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,11 +32,7 @@ class NamesTest {
   @ValueSource(strings = {"raft-core", "raft-transport-netty", "raft-transport-netty/cli"})
   @DisplayName("findings keep their names")
   void keepsTheFindings(String module) throws IOException {
-    String code = code(module);
-    Set<String> kinds = find("\\b[fF]inding\\(\\s*\"([^\"]+)\"", code);
-    for (String constant : find("\\b[fF]inding\\(\\s*(?:\\w+\\.)?([A-Z_]+),", code)) {
-      kinds.addAll(find("String " + constant + " =\\s*\"([^\"]+)\"", code + code("raft-core")));
-    }
+    List<String> kinds = Stream.of(FindingKind.values()).map(FindingKind::id).toList();
 
     new Promise(module, "findings.txt").check(kinds);
   }

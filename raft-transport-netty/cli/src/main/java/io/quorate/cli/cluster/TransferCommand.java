@@ -12,6 +12,7 @@ import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
+import io.quorate.text.FindingKind;
 import io.quorate.transport.netty.RaftClient;
 import io.quorate.transport.netty.overview.Overview;
 import java.util.HashMap;
@@ -93,6 +94,6 @@ public final class TransferCommand extends ClusterCommand {
     return reports.stream()
         .flatMap(report -> report.health().findings().stream())
         .anyMatch(finding ->
-            finding.kind().equals("state-differs") && finding.server().equals(target));
+            FindingKind.STATE_DIFFERS.is(finding.kind()) && finding.server().equals(target));
   }
 }

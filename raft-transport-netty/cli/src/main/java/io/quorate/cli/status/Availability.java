@@ -9,6 +9,7 @@ import io.quorate.cli.status.Baseline.Pace;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
+import io.quorate.text.FindingKind;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,15 +54,15 @@ public record Availability(State state, String reason, int spare, Map<NodeId, St
     Availability obstacle = reportedObstacle(best, members);
     if (obstacle != null && obstacle.state == State.DOWN) {
       return obstacle;
-    } else if (commits == Pace.STILL || leader.reports("no-commit")) {
+    } else if (commits == Pace.STILL || leader.reports(FindingKind.NO_COMMIT.id())) {
       return down("commands wait, and are not committed");
-    } else if (applying == Pace.TOO_SLOW || leader.reports("backlog")) {
+    } else if (applying == Pace.TOO_SLOW || leader.reports(FindingKind.BACKLOG.id())) {
       return because(State.OVERLOADED, "commands are not applied in time");
     } else if (applying == Pace.STILL) {
       return down("commands are committed, but the leader applies none");
     } else if (commits == Pace.TOO_SLOW) {
       return because(State.OVERLOADED, "commands are not committed in time");
-    } else if (leader.reports("not-serving")) {
+    } else if (leader.reports(FindingKind.NOT_SERVING.id())) {
       return down("requests wait too long on the leader");
     }
     return obstacle != null ? obstacle : margin(best.configuration(), members);

@@ -8,6 +8,7 @@ import io.quorate.model.Finding;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
+import io.quorate.text.FindingKind.Trait;
 import io.quorate.transport.netty.overview.Overview;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -70,11 +71,12 @@ public record ClusterStatus(
 
   /**
    * Returns whether a server leads and nothing is wrong. An old version is not wrong, because a
-   * rolling upgrade waits for a healthy cluster, and the version rises only after it.
+   * rolling upgrade waits for a healthy cluster, and the version rises only after it. A degraded
+   * cluster still serves.
    */
   public boolean isHealthy() {
     return leader != null
-        && findings.stream().allMatch(finding -> finding.kind().equals("old-version"));
+        && findings.stream().allMatch(finding -> Trait.ADVISORY.isOf(finding.kind()));
   }
 
   /**

@@ -7,6 +7,7 @@ import io.quorate.ServerReport;
 import io.quorate.model.Finding;
 import io.quorate.model.Member;
 import io.quorate.model.NodeId;
+import io.quorate.text.FindingKind;
 import io.quorate.text.LegacyPhrases;
 import io.quorate.text.Silence;
 import java.util.ArrayList;
@@ -78,7 +79,7 @@ public final class Diagnosis {
     return !noAnswer.problem().endsWith(LegacyPhrases.AFTER_LINK_REASON)
         && findings.stream()
             .anyMatch(other ->
-                other.kind().equals("disk-slow") && other.server().equals(noAnswer.server()));
+                FindingKind.DISK_SLOW.is(other.kind()) && other.server().equals(noAnswer.server()));
   }
 
   private static Finding noAnswer(NodeId member, String why) {
@@ -98,7 +99,7 @@ public final class Diagnosis {
 
   private static Finding notRunning(NodeId member) {
     return new Finding(
-        "not-running",
+        FindingKind.NOT_RUNNING.id(),
         member,
         member + " answers, but does not run the group, although it is a member.",
         "Start the group on " + member + ", or remove " + member
@@ -143,7 +144,8 @@ public final class Diagnosis {
     }
     boolean areAllStuck = statuses.size() > 1
         && statuses.stream()
-            .allMatch(status -> status.stalledIndex() != 0 || has("state-machine", status.self()));
+            .allMatch(status ->
+                status.stalledIndex() != 0 || has(FindingKind.STATE_MACHINE.id(), status.self()));
     return advise(
         finding,
         areAllStuck
@@ -170,7 +172,7 @@ public final class Diagnosis {
           : advise(
               finding,
               best.self() + " leads a quorum. "
-                  + (has("disk-slow", server)
+                  + (has(FindingKind.DISK_SLOW.id(), server)
                       ? "Repair the disk of "
                       : "Check the network between it and ")
                   + server + ".");
@@ -182,7 +184,8 @@ public final class Diagnosis {
     if (!SplitBrain.isQuorum(voting, best.configuration())) {
       return Optional.of(finding);
     }
-    List<NodeId> slow = voting.stream().filter(id -> has("disk-slow", id)).toList();
+    List<NodeId> slow =
+        voting.stream().filter(id -> has(FindingKind.DISK_SLOW.id(), id)).toList();
     List<NodeId> prompt = voting.stream().filter(id -> !slow.contains(id)).toList();
     return advise(
         finding,
@@ -200,7 +203,8 @@ public final class Diagnosis {
 
   /** Returns whether either end reports a cut link between this server and the leader. */
   private boolean isLinkReported(NodeId server) {
-    return has("unreachable", server) || has("unreachable", best.self());
+    return has(FindingKind.UNREACHABLE.id(), server)
+        || has(FindingKind.UNREACHABLE.id(), best.self());
   }
 
   private boolean has(String kind, NodeId server) {

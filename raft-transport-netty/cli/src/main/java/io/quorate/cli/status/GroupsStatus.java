@@ -6,6 +6,7 @@ import io.quorate.cli.console.Table;
 import io.quorate.model.Finding;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
+import io.quorate.text.FindingKind;
 import io.quorate.transport.netty.overview.Overview;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -36,8 +37,8 @@ public final class GroupsStatus {
 
   private final Overview overview;
   private final Map<NodeId, Counts> servers = new TreeMap<>();
-  private final Map<Problem, SortedMap<GroupId, Finding>> problems =
-      new TreeMap<>(Comparator.comparing((Problem problem) -> !problem.kind.equals("two-clusters"))
+  private final Map<Problem, SortedMap<GroupId, Finding>> problems = new TreeMap<>(
+      Comparator.comparing((Problem problem) -> !FindingKind.TWO_CLUSTERS.is(problem.kind))
           .thenComparing(Problem::server)
           .thenComparing(Problem::kind));
 
@@ -156,7 +157,7 @@ public final class GroupsStatus {
         groups.computeIfAbsent(finding, any -> new ArrayList<>()).add(group));
     Finding first = groups.keySet().iterator().next();
     // The words about a silent server differ only in the time.
-    return groups.size() <= MAX_SINGLE && !first.kind().equals("no-answer")
+    return groups.size() <= MAX_SINGLE && !FindingKind.NO_ANSWER.is(first.kind())
         ? groups
         : Map.of(first, List.copyOf(problem.keySet()));
   }
@@ -202,8 +203,12 @@ public final class GroupsStatus {
       lines.add("The release of " + overview.older()
           + " cannot list groups, so groups that only these servers run are not shown.");
     }
+    boolean isDegraded =
+        problems.keySet().stream().anyMatch(one -> FindingKind.DEGRADED.is(one.kind));
     lines.add(
-        isHealthy() ? "No problems." : "--group N shows one group, and --json lists all numbers.");
+        isHealthy() && !isDegraded
+            ? "No problems."
+            : "--group N shows one group, and --json lists all numbers.");
     return String.join(System.lineSeparator(), lines);
   }
 }

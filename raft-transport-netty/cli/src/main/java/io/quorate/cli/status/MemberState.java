@@ -7,6 +7,7 @@ import io.quorate.RaftStatus;
 import io.quorate.ServerReport;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
+import io.quorate.text.FindingKind;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,8 +52,8 @@ public record MemberState(
       return new MemberState(id, best.configuration(), own, false, 0, false, due);
     }
     // The leader of a quiescent group measures no silence, but reports the finding.
-    boolean isUnheard =
-        has(ofBest, "no-answer", id) || (own == null && follower.silentFor().toMillis() >= 1_000);
+    boolean isUnheard = has(ofBest, FindingKind.NO_ANSWER.id(), id)
+        || (own == null && follower.silentFor().toMillis() >= 1_000);
     boolean isStill = baseline.ofStoring(best, follower) == Baseline.Pace.STILL;
     long unstored =
         isStill || follower.matchIndex() < due ? best.lastIndex() - follower.matchIndex() : 0;
@@ -105,7 +106,8 @@ public record MemberState(
   }
 
   boolean isStuck() {
-    return (report != null && report.status().stalledIndex() != 0) || reports("state-machine");
+    return (report != null && report.status().stalledIndex() != 0)
+        || reports(FindingKind.STATE_MACHINE.id());
   }
 
   /** Returns whether the server could do the work of another one that fails. */
@@ -123,11 +125,11 @@ public record MemberState(
       return "it does not apply the committed entries in time";
     } else if (!report.health().ready()) {
       return "it is not ready (" + report.health().waitsFor() + ")";
-    } else if (reports("backlog") || reports("not-serving")) {
+    } else if (reports(FindingKind.BACKLOG.id()) || reports(FindingKind.NOT_SERVING.id())) {
       return "its requests wait too long";
     }
     // No index shows the disk of a leader, whose followers can commit without it.
-    return reports("disk-slow") ? "its disk is slow" : null;
+    return reports(FindingKind.DISK_SLOW.id()) ? "its disk is slow" : null;
   }
 
   /** Returns whether a member that answers has not stored or applied what was due seconds ago. */

@@ -2,6 +2,7 @@
 package io.quorate.cli.status;
 
 import io.quorate.model.GroupId;
+import io.quorate.text.FindingKind;
 import io.quorate.transport.netty.overview.Overview;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -47,7 +48,7 @@ public final class ReportHistory {
         .forEach((id, reports) -> groups.put(id, Availability.of(reports, baselineOf(id))));
     boolean isSplit = overview.groups().values().stream()
         .flatMap(reports -> Diagnosis.of(reports, overview.silent()).stream())
-        .anyMatch(finding -> finding.kind().equals("two-clusters"));
+        .anyMatch(finding -> FindingKind.TWO_CLUSTERS.is(finding.kind()));
     return new ServiceSummary(groups, isSplit || disagreement != null);
   }
 

@@ -6,6 +6,7 @@ import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
+import io.quorate.text.FindingKind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -17,7 +18,7 @@ import java.util.Set;
  * reports that, and only the answers of all servers together show it.
  */
 public final class SplitBrain {
-  private static final String KIND = "two-clusters";
+  private static final String KIND = FindingKind.TWO_CLUSTERS.id();
   private static final Set<String> SYMPTOMS = Set.of("no-answer", "disk-lost", "unreachable");
 
   private SplitBrain() {}

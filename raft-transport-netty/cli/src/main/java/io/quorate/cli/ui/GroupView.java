@@ -18,6 +18,8 @@ import io.quorate.model.Finding;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
+import io.quorate.text.FindingKind;
+import io.quorate.text.FindingKind.Trait;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -39,9 +41,6 @@ record GroupView(
     List<MemberState> members,
     List<Finding> findings,
     Availability service) {
-  /** The findings that every server causes while it starts its groups and catches up. */
-  private static final Set<String> OF_A_START = Set.of("not-running", "cut-off", "lag", "no-spare");
-
   /**
    * Judges the reports about a group.
    *
@@ -60,7 +59,8 @@ record GroupView(
     List<Finding> diagnosed = Diagnosis.of(reports, silent);
     List<Finding> findings = new ArrayList<>();
     for (Finding finding : diagnosed) {
-      if (!finding.kind().equals("no-answer") || !answering(members).contains(finding.server())) {
+      if (!FindingKind.NO_ANSWER.is(finding.kind())
+          || !answering(members).contains(finding.server())) {
         findings.add(finding);
       } else if (!Diagnosis.isMutedByDisk(finding, diagnosed)) {
         findings.add(cutOff(finding.server(), best));
@@ -77,7 +77,7 @@ record GroupView(
         findings.add(lagging(member, best, commit));
       } else if (whyUnfit != null) {
         findings.add(new Finding(
-            "no-spare",
+            FindingKind.NO_SPARE.id(),
             member.id(),
             ServiceSummary.noSpare(member.id(), whyUnfit),
             "If that lasts, read its log."));
@@ -96,7 +96,7 @@ record GroupView(
 
   private static Finding cutOff(NodeId server, RaftStatus leader) {
     return new Finding(
-        "cut-off",
+        FindingKind.CUT_OFF.id(),
         server,
         server + " runs and answers this tool, but the leader does not hear it.",
         "Check that " + leader.self() + " can connect to " + server + " at "
@@ -117,7 +117,7 @@ record GroupView(
           "It has not got the entries yet. If the lag does not shrink, look at its disk and at its link to the leader.";
     }
     return new Finding(
-        "lag",
+        FindingKind.LAG.id(),
         member.id(),
         member.id() + " is seconds behind, with a lag of "
             + ServiceSummary.count(member.lagBehind(commit), "entry", "entries") + ".",
@@ -129,9 +129,9 @@ record GroupView(
    */
   GroupView whileStarting(Set<NodeId> servers) {
     List<Finding> patient = findings.stream()
-        .map(one -> servers.contains(one.server()) && OF_A_START.contains(one.kind())
+        .map(one -> servers.contains(one.server()) && Trait.OF_A_START.isOf(one.kind())
             ? new Finding(
-                "starting",
+                FindingKind.STARTING.id(),
                 one.server(),
                 one.server() + " is starting, or has just come back.",
                 "Wait until it has caught up, and keep the others running.")
@@ -168,7 +168,7 @@ record GroupView(
     } else if (configuration.isVoter(finding.server()) && !answering.contains(finding.server())) {
       return Level.BAD;
     }
-    return finding.kind().equals("no-leader") ? Level.WARN : Level.of(finding);
+    return FindingKind.NO_LEADER.is(finding.kind()) ? Level.WARN : Level.of(finding);
   }
 
   private Level levelOfServer(NodeId server) {

@@ -4,6 +4,7 @@ package io.quorate.cli.ui;
 import io.quorate.cli.status.Availability;
 import io.quorate.cli.status.ServiceSummary;
 import io.quorate.model.GroupId;
+import io.quorate.text.FindingKind;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +16,7 @@ record Headline(Level level, String sentence, ServiceSummary verdict) {
     Map<GroupId, Availability> services = new TreeMap<>();
     groups.forEach(group -> services.put(group.id(), group.service()));
     ServiceSummary verdict = new ServiceSummary(
-        services, notices.stream().anyMatch(notice -> notice.kind().equals("two-clusters")));
+        services, notices.stream().anyMatch(notice -> FindingKind.TWO_CLUSTERS.is(notice.kind())));
     long problems =
         notices.stream().filter(notice -> notice.level().isProblem()).count();
     Level level = verdict.isServing() && problems > 0 ? Level.WARN : Level.of(verdict.state());

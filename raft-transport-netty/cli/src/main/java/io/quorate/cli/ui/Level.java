@@ -3,8 +3,9 @@ package io.quorate.cli.ui;
 
 import io.quorate.cli.status.Availability;
 import io.quorate.model.Finding;
+import io.quorate.text.FindingKind;
+import io.quorate.text.FindingKind.Trait;
 import java.util.Locale;
-import java.util.Set;
 
 /** How bad something is, the worst first. */
 enum Level {
@@ -13,19 +14,6 @@ enum Level {
   WARN,
   INFO,
   GOOD;
-
-  /** Findings that endanger data, or that stop a server's work. */
-  private static final Set<String> GRAVE = Set.of(
-      "two-clusters",
-      "state-differs",
-      "majority-lost",
-      "files-gone",
-      "undecided-command",
-      "stopped",
-      "disk-full",
-      "state-machine",
-      "no-commit",
-      "no-leader");
 
   static Level of(Availability.State state) {
     return switch (state) {
@@ -36,10 +24,10 @@ enum Level {
   }
 
   static Level of(Finding finding) {
-    if (finding.kind().equals("old-version")) {
+    if (FindingKind.OLD_VERSION.is(finding.kind())) {
       return INFO;
     }
-    return GRAVE.contains(finding.kind()) ? BAD : WARN;
+    return Trait.GRAVE.isOf(finding.kind()) ? BAD : WARN;
   }
 
   boolean isProblem() {

@@ -12,6 +12,7 @@ import io.quorate.cli.status.ServiceSummary;
 import io.quorate.model.Finding;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
+import io.quorate.text.FindingKind;
 import io.quorate.text.Silence;
 import io.quorate.transport.netty.overview.Overview;
 import io.quorate.transport.netty.overview.RelayRound;
@@ -35,7 +36,7 @@ record Notice(Level level, String kind, String problem, String advice, List<Grou
     Key(Finding finding) {
       this(
           finding.kind(),
-          finding.kind().equals("no-leader")
+          FindingKind.NO_LEADER.is(finding.kind())
               ? finding.advice()
               : finding.server().value());
     }
@@ -56,7 +57,7 @@ record Notice(Level level, String kind, String problem, String advice, List<Grou
         group.members().stream()
             .map(MemberState::id)
             .filter(silent::containsKey)
-            .forEach(id -> findings.add(new Finding("no-answer", id, "", "")));
+            .forEach(id -> findings.add(new Finding(FindingKind.NO_ANSWER.id(), id, "", "")));
       }
       for (Finding finding : findings) {
         merged
@@ -78,7 +79,7 @@ record Notice(Level level, String kind, String problem, String advice, List<Grou
             : " " + ServiceSummary.count(others, "other server knows", "other servers know")
                 + " no leader either.");
     String advice = finding.advice();
-    if (silence != null && finding.kind().equals("no-answer")) {
+    if (silence != null && FindingKind.NO_ANSWER.is(finding.kind())) {
       problem = finding.server() + " does not answer (" + silence + ").";
       advice = adviceOn(Silence.of(silence));
     }

@@ -22,6 +22,15 @@ class ClusterStatusTest {
     assertThat(with("old-version", "behind").isHealthy()).isFalse();
   }
 
+  @Test
+  @DisplayName("a degraded server is shown, but changes no exit code")
+  void degraded() {
+    assertThat(with("degraded").isHealthy()).isTrue();
+    assertThat(with("degraded").toString())
+        .contains("It has degraded.")
+        .doesNotContain("No problems");
+  }
+
   private static ClusterStatus with(String... kinds) {
     return new ClusterStatus(
         A,

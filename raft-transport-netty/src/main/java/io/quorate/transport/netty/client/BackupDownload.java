@@ -21,6 +21,7 @@ import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import io.quorate.spi.RequestFuture;
+import io.quorate.text.FindingKind;
 import io.quorate.transport.netty.threads.NetworkThread;
 import io.quorate.wire.Fields;
 import java.io.ByteArrayInputStream;
@@ -289,7 +290,7 @@ public final class BackupDownload {
    */
   private static List<NodeId> outvoted(ServerReport report) {
     List<NodeId> differing = report.health().findings().stream()
-        .filter(finding -> finding.kind().equals("state-differs"))
+        .filter(finding -> FindingKind.STATE_DIFFERS.is(finding.kind()))
         .map(Finding::server)
         .toList();
     ClusterConfiguration configuration = report.status().configuration();

@@ -3,6 +3,7 @@ package io.quorate.transport.netty.events;
 
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
+import io.quorate.text.FindingKind;
 import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.NodeAddress;
 import java.net.InetAddress;
@@ -72,7 +73,7 @@ public final class LoopbackMonitor {
       called(peer);
     } else if (distant == null) {
       Finding finding = new Finding(
-          "loopback",
+          FindingKind.LOOPBACK.id(),
           self,
           self + " listens only on the loopback address " + textOf(bound)
               + ", which other machines cannot reach, but " + peer + " is at "

@@ -3,6 +3,7 @@ package io.quorate.transport.netty.server;
 
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
+import io.quorate.text.FindingKind;
 import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.connection.Connection;
@@ -105,7 +106,7 @@ final class CertificateMonitor {
     String advice =
         "The open connections still work, so restart no server yet. Add the issuer of the refused certificate to the authorities (ca.crt) of the server that refuses it, or replace that certificate if it is outdated.";
     return new Finding(
-        "certificate",
+        FindingKind.CERTIFICATE.id(),
         local.self(),
         own == null ? problem : own.problem() + " " + problem,
         own == null ? advice : own.advice() + " " + advice);

@@ -3,6 +3,7 @@ package io.quorate.transport.netty.server;
 
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
+import io.quorate.text.FindingKind;
 import io.quorate.transport.netty.connection.Connection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -78,7 +79,7 @@ final class ConnectionLimit {
       return null;
     }
     return new Finding(
-        "too-many-clients",
+        FindingKind.TOO_MANY_CLIENTS.id(),
         self,
         self + " refuses clients, because they have used all their " + maxClients()
             + " connections.",

@@ -3,6 +3,7 @@ package io.quorate.transport.netty.tls;
 
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
+import io.quorate.text.FindingKind;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -56,7 +57,7 @@ final class CertificateExpiry {
     return warning == null
         ? null
         : new Finding(
-            "certificate",
+            FindingKind.CERTIFICATE.id(),
             self,
             warning.problem,
             warning.advice + " The server reads new files by itself.");

@@ -3,25 +3,34 @@ package io.quorate.testing.simulation.gray;
 
 import io.quorate.RaftNode;
 import io.quorate.model.Bytes;
+import io.quorate.model.NodeId;
 import io.quorate.testing.simulation.gray.Episode.Probe;
 import io.quorate.testing.simulation.gray.Episode.Request;
 import io.quorate.testing.simulation.plan.Settings;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The callers in the processes of the servers. They never repeat a failed request. */
+/** The callers of the servers. They never repeat a failed request. */
 final class Callers {
   private final GrayCluster cluster;
   private final GrayPlan.Load load;
   private final SplittableRandom random;
   private final Bytes command;
   private final List<Request> requests = new ArrayList<>();
+  private final GrayPlan.Calls calls;
+  private final Map<NodeId, SimulatedClient> clients = new TreeMap<>();
 
-  Callers(GrayCluster cluster, GrayPlan.Load load) {
+  /** Number of servers that roaming callers have left. */
+  private int moves;
+
+  Callers(GrayCluster cluster, GrayPlan.Load load, GrayPlan.Calls calls) {
+    this.calls = calls;
     this.cluster = cluster;
     this.load = load;
     this.random = cluster.newRandom();
@@ -30,7 +39,6 @@ final class Callers {
 
   /** Sends requests until the next probe is due. */
   void runAfter(Probe probe) {
-    List<GrayServer> servers = servers(probe);
     long end = probe.at() + Episode.PROBE_INTERVAL;
     long mean = TimeUnit.SECONDS.toNanos(1) / load.perSecond();
     while (true) {
@@ -39,7 +47,7 @@ final class Callers {
       if (cluster.time().now() == end) {
         return;
       }
-      send(servers, random.nextInt(100) < load.readPercent() ? null : command);
+      send(servers(probe), random.nextInt(100) < load.readPercent() ? null : command);
     }
   }
 
@@ -49,11 +57,13 @@ final class Callers {
   }
 
   private List<GrayServer> servers(Probe probe) {
-    return cluster.answering().stream()
+    List<GrayServer> answering = cluster.answering();
+    return answering.stream()
         .filter(server -> switch (load.routing()) {
           case EVERY_SERVER -> true;
           case READY_SERVERS -> probe.isReady(server.id());
           case ONE_FOLLOWER -> server.id().equals(Settings.server(2));
+          case ROAMING -> server.equals(answering.get(moves % answering.size()));
         })
         .toList();
   }
@@ -63,11 +73,26 @@ final class Callers {
     if (!servers.isEmpty()) {
       GrayServer server = servers.get(random.nextInt(servers.size()));
       int group = random.nextInt(load.busyGroups());
-      RaftNode<Bytes, Long> node = server.node(group);
-      CompletableFuture<?> outcome = proposal == null ? node.read(() -> 0) : node.propose(proposal);
+      CompletableFuture<?> outcome = call(server, group, proposal);
+      int before = moves;
+      CompletableFuture<?> unused = outcome.whenComplete(
+          (result, failure) -> moves += failure != null && moves == before ? 1 : 0);
       requests.add(
           new Request(cluster.time().now(), server.id(), group, proposal == null, outcome));
     }
+  }
+
+  private CompletableFuture<?> call(GrayServer server, int group, @Nullable Bytes proposal) {
+    RaftNode<Bytes, Long> node = server.node(group);
+    if (proposal == null) {
+      return node.read(() -> 0, calls.timeout());
+    } else if (!calls.isRemote() || group > 0) {
+      return node.propose(proposal, calls.timeout());
+    }
+    return clients
+        .computeIfAbsent(
+            server.id(), id -> new SimulatedClient(cluster, id, CallerProfile.DEFAULT.roundTrip()))
+        .propose(proposal, calls.timeout());
   }
 
   List<Request> requestsSince(long at) {

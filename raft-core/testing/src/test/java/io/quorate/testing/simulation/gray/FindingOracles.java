@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /** The oracles for what the servers tell an operator. */
 final class FindingOracles {
@@ -19,6 +20,8 @@ final class FindingOracles {
 
   /** The kinds of findings that say that entries or requests wait in vain. */
   private static final Set<String> OUTAGES = Set.of("no-commit", "no-leader", "not-serving");
+
+  private static final long HALF_A_MINUTE = 3 * Episode.TIMEOUT;
 
   private FindingOracles() {}
 
@@ -63,6 +66,32 @@ final class FindingOracles {
     return verdict;
   }
 
+  /** Demands a finding once a tenth of a server's requests have failed for half a minute. */
+  static Verdict timeoutsAreReported(Episode episode) {
+    Verdict verdict = Verdict.UNCONCERNED;
+    for (Probe probe : episode.probes()) {
+      long from = probe.at() - episode.plan().calls().timeout().toNanos() - HALF_A_MINUTE;
+      for (NodeId server : probe.reports().keySet()) {
+        if (from >= episode.begin() && failsThroughout(episode, server, from)) {
+          verdict = verdict.and(
+              probe.findings().findAny().isPresent()
+                  ? Verdict.HELD
+                  : Verdict.failed(
+                      probe.at(), "requests fail on " + server + " without a finding"));
+        }
+      }
+    }
+    return verdict;
+  }
+
+  private static boolean failsThroughout(Episode episode, NodeId server, long from) {
+    return LongStream.iterate(from, at -> at < from + HALF_A_MINUTE, at -> at + Episode.TIMEOUT)
+        .mapToObj(at -> episode.requestsBetween(at, at + Episode.TIMEOUT))
+        .map(some -> Episode.Share.of(some, request -> request.server().equals(server)))
+        .allMatch(share -> share.all() >= HealthyServerOracles.MIN_REQUESTS
+            && share.isBelow(HealthyServerOracles.SERVING_PERCENT));
+  }
+
   static Verdict adviceIsTrue(Episode episode) {
     List<NodeId> down =
         episode.fault().kind() == GrayFault.Kind.MISSING_SEED ? episode.sick() : List.of();
@@ -71,6 +100,8 @@ final class FindingOracles {
       for (Finding finding : probe.findings().toList()) {
         if (ORDER_TO_START.matcher(finding.advice()).find() && !names(finding, down)) {
           return Verdict.failed(probe.at(), "a finding names no server that is down: " + finding);
+        } else if (finding.kind().equals("clock")) {
+          return Verdict.failed(probe.at(), "all clocks are right, but: " + finding);
         }
         verdict = Verdict.HELD;
       }

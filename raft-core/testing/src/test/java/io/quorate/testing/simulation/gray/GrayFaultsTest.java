@@ -12,16 +12,22 @@ import io.quorate.testing.simulation.gray.Episode.Request;
 import io.quorate.testing.simulation.gray.GrayFault.Direction;
 import io.quorate.testing.simulation.gray.GrayFault.Kind;
 import io.quorate.testing.simulation.gray.GrayFault.Target;
+import io.quorate.testing.simulation.gray.GrayPlan.Routing;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Some gray faults. Each oracle must accept what happens, and refuse a falsified record of it. */
 @Tag("clockless")
@@ -35,6 +41,7 @@ class GrayFaultsTest {
         new GrayFault(kind, amount, target, kind.isOfLink() ? Direction.OUT : Direction.BOTH),
         new GrayPlan.Shape(3, kind == Kind.MISSING_SEED ? 2 : 1, GrayPlan.Leaders.TOGETHER),
         new GrayPlan.Load(GrayPlan.Routing.EVERY_SERVER, 5, 25, 20_000, 1),
+        GrayPlan.Calls.DEFAULT,
         50,
         1);
   }
@@ -49,6 +56,18 @@ class GrayFaultsTest {
           .isNotEqualTo(Verdict.Result.FAILED);
     }
     return episodes.get(0);
+  }
+
+  private static GrayCampaign playWithDefaultCalls(long... seeds) {
+    GrayCampaign campaign = new GrayCampaign(System.out::println, Timeline.Detail.NOTHING);
+    LongStream.of(seeds).mapToObj(GrayPlan::drawWithDefaultCalls).forEach(campaign::play);
+    return campaign;
+  }
+
+  private static Episode playWithTimeout(GrayPlan plan, Routing routing, int millis) {
+    GrayPlan.Calls calls = new GrayPlan.Calls(Duration.ofMillis(millis), false);
+    return GrayRun.play(plan.with(routing, calls), new Timeline(Timeline.Detail.NOTHING))
+        .get(0);
   }
 
   private static void assertTellsApart(ServiceOracle oracle, Episode real, Episode falsified) {
@@ -125,7 +144,7 @@ class GrayFaultsTest {
   @Tag("slow")
   @DisplayName("a replaced leader is not ready, although its clogged links bring only old messages")
   void cloggedLeader() {
-    GrayCampaign campaign = GrayMain.run(System.out::println, "32", "72", "990");
+    GrayCampaign campaign = playWithDefaultCalls(32, 72, 990);
 
     assertThat(campaign.failures()).isEmpty();
   }
@@ -135,9 +154,39 @@ class GrayFaultsTest {
   @DisplayName(
       "a sick leader goes although only one follower has callers, also in a quiescent group")
   void callersOnOneFollower() {
-    GrayCampaign campaign = GrayMain.run(System.out::println, "10188", "10448", "10937", "11245");
+    GrayCampaign campaign = playWithDefaultCalls(10188, 10448, 10937, 11245);
 
     assertThat(campaign.failures()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"ONE_FOLLOWER", "ROAMING"})
+  @Tag("slow")
+  @DisplayName("a congested leader is replaced although its callers give up after 500 ms")
+  void shortTimeouts(Routing routing) {
+    Episode real = playWithTimeout(plan(Kind.THIN_LINK, 10_000, Target.LEADER), routing, 500);
+
+    assertThat(ServiceOracle.OTHERS_SERVE.judge(List.of(real))).isEqualTo(Verdict.HELD);
+    assertThat(real.probes().stream().flatMap(Probe::findings))
+        .map(Finding::kind)
+        .doesNotContain("clock");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {500, 1_000})
+  @Tag("slow")
+  @DisplayName("timeouts beside prompt commits are reported, and change no leader or readiness")
+  void lesserSlowness(int millis) {
+    Episode real =
+        playWithTimeout(plan(Kind.LATE_LINK, 300, Target.ALL), Routing.ONE_FOLLOWER, millis);
+
+    assertThat(real.probes()).allMatch(Probe::areAllReady);
+    assertThat(real.probes().stream()
+            .map(one -> one.leader(0).orElseThrow().term())
+            .distinct())
+        .hasSize(1);
+    assertTellsApart(ServiceOracle.TIMEOUTS_REPORTED, real, reporting(ALL_IS_WELL, real));
+    assertThat(ServiceOracle.READY_AGAIN.judge(List.of(real))).isEqualTo(Verdict.HELD);
   }
 
   @Test

@@ -5,6 +5,7 @@ import io.quorate.testing.simulation.gray.GrayFault.Direction;
 import io.quorate.testing.simulation.gray.GrayFault.Kind;
 import io.quorate.testing.simulation.gray.GrayFault.Target;
 import io.quorate.testing.simulation.network.ThrottledLink;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,7 +19,8 @@ import java.util.stream.Stream;
  * @param seconds duration of the fault
  * @param episodes how often the fault begins and ends
  */
-record GrayPlan(long seed, GrayFault fault, Shape shape, Load load, int seconds, int episodes)
+record GrayPlan(
+    long seed, GrayFault fault, Shape shape, Load load, Calls calls, int seconds, int episodes)
     implements Trial {
   /**
    * The size of a cluster. With one group, each server is only there for its node.
@@ -43,7 +45,29 @@ record GrayPlan(long seed, GrayFault fault, Shape shape, Load load, int seconds,
    * @param perSecond requests of all callers together
    * @param busyGroups number of groups that get requests; the others become quiescent
    */
-  record Load(Routing routing, int perSecond, int readPercent, int commandBytes, int busyGroups) {}
+  record Load(Routing routing, int perSecond, int readPercent, int commandBytes, int busyGroups) {
+    Load with(Routing other) {
+      return new Load(other, perSecond, readPercent, commandBytes, busyGroups);
+    }
+  }
+
+  /**
+   * The way in which the callers make their requests.
+   *
+   * @param isRemote whether the commands for the first group come from a client of each server
+   */
+  record Calls(Duration timeout, boolean isRemote) {
+    static final Calls DEFAULT = new Calls(CallerProfile.DEFAULT.timeout(), false);
+
+    /** The shortest timeout that the guarantees cover. */
+    private static final Duration SHORTEST = Duration.ofMillis(500);
+
+    static Calls draw(SplittableRandom random) {
+      Duration timeout =
+          Collections.max(List.of(SHORTEST, CallerProfile.draw(random).timeout()));
+      return new Calls(random.nextInt(4) == 0 ? DEFAULT.timeout : timeout, random.nextInt(3) == 0);
+    }
+  }
 
   /** The servers that get requests. */
   enum Routing {
@@ -53,10 +77,26 @@ record GrayPlan(long seed, GrayFault fault, Shape shape, Load load, int seconds,
     READY_SERVERS,
 
     /** Only the second one, which follows in the first group and is never the only sick one. */
-    ONE_FOLLOWER
+    ONE_FOLLOWER,
+
+    /** One at a time: the callers go on to the next one after a failure, as a client does. */
+    ROAMING
   }
 
   static GrayPlan draw(long seed) {
+    GrayPlan plan = drawWithDefaultCalls(seed);
+    SplittableRandom random = new SplittableRandom(seed).split();
+    Calls calls = Calls.draw(random);
+    // A client with a longer timeout would not wait for it, but send a second attempt.
+    boolean roams = calls.timeout.toSeconds() < 3 && random.nextInt(4) == 0;
+    return plan.with(roams ? Routing.ROAMING : plan.load.routing, calls);
+  }
+
+  GrayPlan with(Routing routing, Calls other) {
+    return new GrayPlan(seed, fault, shape, load.with(routing), other, seconds, episodes);
+  }
+
+  static GrayPlan drawWithDefaultCalls(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     // Kinds with an amount have more cases, so they get three times the runs.
     Kind kind = pick(
@@ -73,7 +113,10 @@ record GrayPlan(long seed, GrayFault fault, Shape shape, Load load, int seconds,
         groups,
         pick(random, List.of(Leaders.SPREAD, Leaders.SPREAD, Leaders.TOGETHER, Leaders.PREFERRED)));
     Load load = new Load(
-        random.nextBoolean() ? Routing.EVERY_SERVER : pick(random, List.of(Routing.values())),
+        random.nextBoolean()
+            ? Routing.EVERY_SERVER
+            : pick(
+                random, List.of(Routing.EVERY_SERVER, Routing.READY_SERVERS, Routing.ONE_FOLLOWER)),
         mostlyUpTo(random, 5, 10, 50),
         pick(random, List.of(0, 25, 50)),
         between(random, 100, 60_000),
@@ -81,7 +124,8 @@ record GrayPlan(long seed, GrayFault fault, Shape shape, Load load, int seconds,
     GrayFault fault = drawFault(random, kind, load);
     boolean isLong = random.nextInt(fault.isShared() ? 3 : 10) == 0;
     boolean returns = !isLong && random.nextInt(8) == 0;
-    return new GrayPlan(seed, fault, shape, load, isLong ? 110 : 50, returns ? 2 : 1);
+    return new GrayPlan(
+        seed, fault, shape, load, Calls.DEFAULT, isLong ? 110 : 50, returns ? 2 : 1);
   }
 
   private static GrayFault drawFault(SplittableRandom random, Kind kind, Load load) {
@@ -131,13 +175,13 @@ record GrayPlan(long seed, GrayFault fault, Shape shape, Load load, int seconds,
     List<Episode> played = GrayRun.play(this, timeline);
     Map<Enum<?>, Verdict> verdicts = new LinkedHashMap<>();
     for (ServiceOracle oracle : ServiceOracle.values()) {
-      verdicts.put(oracle, oracle.judge(played));
+      verdicts.put(oracle, LesserSlowness.excuse(oracle, oracle.judge(played), played));
     }
     return verdicts;
   }
 
   @Override
   public String toString() {
-    return fault + ", " + episodes + " x " + seconds + " s, " + shape + ", " + load;
+    return fault + ", " + episodes + " x " + seconds + " s, " + shape + ", " + load + ", " + calls;
   }
 }

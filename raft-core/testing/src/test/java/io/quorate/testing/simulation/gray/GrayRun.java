@@ -29,7 +29,7 @@ final class GrayRun implements SimulatedNetwork.Observer {
     this.plan = plan;
     this.timeline = timeline;
     this.cluster = new GrayCluster(plan, this);
-    this.callers = new Callers(cluster, plan.load());
+    this.callers = new Callers(cluster, plan.load(), plan.calls());
   }
 
   static List<Episode> play(GrayPlan plan, Timeline timeline) {

@@ -13,6 +13,7 @@ enum ServiceOracle {
   SOME_READY,
   LEADER_STAYS,
   OUTAGE_REPORTED,
+  TIMEOUTS_REPORTED,
   TRUE_ADVICE,
   WAITING_GROUP;
 
@@ -30,6 +31,7 @@ enum ServiceOracle {
       case SOME_READY -> ReadinessOracles.someServerIsReady(episode);
       case LEADER_STAYS -> LeadershipOracle.leaderStays(episode);
       case OUTAGE_REPORTED -> FindingOracles.outageIsReported(episode);
+      case TIMEOUTS_REPORTED -> FindingOracles.timeoutsAreReported(episode);
       case TRUE_ADVICE -> FindingOracles.adviceIsTrue(episode);
       case WAITING_GROUP -> FindingOracles.waitingGroupIsReported(episode);
     };

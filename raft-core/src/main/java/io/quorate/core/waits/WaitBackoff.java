@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.core;
+package io.quorate.core.waits;
 
 import static io.quorate.core.api.WaitLimits.NEVER;
 
+import io.quorate.core.api.CoreOptions;
 import io.quorate.core.api.WaitLimits;
 import io.quorate.model.NodeId;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,13 +15,13 @@ import org.jspecify.annotations.Nullable;
  * doubles with each replacement. The second one may be replaced, because the degraded server can
  * have won the election.
  */
-final class WaitBackoff {
+public final class WaitBackoff {
   private static final int MAX_MOVES = 2;
 
   /** Number of election timeouts within which the election of a challenger should have ended. */
   private static final int ELECTION = 4;
 
-  private final NodeState state;
+  private final CoreOptions options;
   private final WaitLimits limits;
 
   // The last leader that this server has helped to replace, and the calm time that must follow.
@@ -31,14 +33,13 @@ final class WaitBackoff {
   private @Nullable NodeId lastLeader;
   private int moves;
 
-  WaitBackoff(NodeState state, WaitLimits limits) {
-    this.state = state;
+  public WaitBackoff(CoreOptions options, WaitLimits limits) {
+    this.options = options;
     this.limits = limits;
   }
 
   /** Notes the present leader, and the time for which all work has been prompt. */
-  void update(long calmFor) {
-    NodeId leader = state.role.leader();
+  public void update(@Nullable NodeId leader, long calmFor) {
     if (leader != null && !leader.equals(lastLeader)) {
       moves += lastLeader == null ? 0 : 1;
       lastLeader = leader;
@@ -48,21 +49,20 @@ final class WaitBackoff {
     }
   }
 
-  boolean allowsReplacement() {
-    boolean isBack = replaced != null && state.contact.isLeader(replaced);
-    return moves < MAX_MOVES || (isBack && state.now - replacedAt >= neededCalm);
+  public boolean allowsReplacement(Predicate<NodeId> isLeader, long now) {
+    boolean isBack = replaced != null && isLeader.test(replaced);
+    return moves < MAX_MOVES || (isBack && now - replacedAt >= neededCalm);
   }
 
   /** Notes that this server helps to replace its present leader. */
-  void onReplacement() {
-    boolean isRelapse = state.now - replacedAt < 2 * limits.longestBackoff();
+  public void onReplacement(@Nullable NodeId leader, long now) {
+    boolean isRelapse = now - replacedAt < 2 * limits.longestBackoff();
     neededCalm = isRelapse ? Math.min(2 * neededCalm, limits.longestBackoff()) : limits.timeout();
-    replaced = state.role.leader();
-    replacedAt = state.now;
+    replaced = leader;
+    replacedAt = now;
   }
 
-  boolean hasJustReplaced(NodeId server) {
-    return server.equals(replaced)
-        && state.now - replacedAt < ELECTION * state.options.electionTimeout();
+  public boolean hasJustReplaced(NodeId server, long now) {
+    return server.equals(replaced) && now - replacedAt < ELECTION * options.electionTimeout();
   }
 }

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.testing.simulation.gray;
+
+import io.quorate.model.NodeId;
+import io.quorate.testing.simulation.gray.Episode.Probe;
+import io.quorate.testing.simulation.gray.GrayPlan.Routing;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * The excuse for a slowness that fails only callers with short timeouts. The thresholds do not
+ * depend on the callers, so a control run with the default timeout shows whether the servers must
+ * act. {@link ServiceOracle#TIMEOUTS_REPORTED} demands a finding in any case.
+ */
+final class LesserSlowness {
+  private LesserSlowness() {}
+
+  static Verdict excuse(ServiceOracle oracle, Verdict verdict, List<Episode> played) {
+    GrayPlan plan = played.get(0).plan();
+    if (verdict.result() != Verdict.Result.FAILED
+        || plan.calls().timeout().toNanos() >= Episode.TIMEOUT) {
+      return verdict;
+    }
+    if (oracle == ServiceOracle.OTHERS_SERVE
+        && control(plan).stream().anyMatch(LesserSlowness::keepsSickLeader)) {
+      return Verdict.excused("short timeouts fail, and the leader also stays with the default one");
+    }
+    if (oracle == ServiceOracle.SICK_NOT_READY
+        && !oracle.judge(control(plan)).equals(Verdict.HELD)) {
+      return Verdict.excused(
+          "short timeouts fail on a server that may stay ready with the default");
+    }
+    return verdict;
+  }
+
+  private static List<Episode> control(GrayPlan plan) {
+    Routing routing = plan.load().routing();
+    return GrayRun.play(
+        plan.with(
+            routing == Routing.ROAMING ? Routing.EVERY_SERVER : routing, GrayPlan.Calls.DEFAULT),
+        new Timeline(Timeline.Detail.NOTHING));
+  }
+
+  private static boolean keepsSickLeader(Episode control) {
+    Probe due = control.dueProbes().get(0);
+    NodeId sick = control.sick().get(0);
+    return IntStream.range(0, control.plan().load().busyGroups())
+        .anyMatch(
+            group -> due.leader(group).filter(one -> one.self().equals(sick)).isPresent());
+  }
+}
