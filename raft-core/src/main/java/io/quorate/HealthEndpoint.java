@@ -14,6 +14,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An HTTP endpoint for the liveness and readiness probes of Kubernetes, and for operators:
@@ -59,10 +60,29 @@ public final class HealthEndpoint implements AutoCloseable {
    */
   public static HealthEndpoint start(Supplier<Health> health, InetSocketAddress address)
       throws IOException {
+    return listen(health, address, null);
+  }
+
+  /**
+   * Starts an endpoint that also serves {@code /metrics}.
+   *
+   * @param metrics returns the metrics in the text format 0.0.4 of Prometheus, for example
+   *     {@code registry::scrape}. Several threads may call it at the same time.
+   * @throws IOException if the address is in use or does not belong to this machine
+   */
+  public static HealthEndpoint start(
+      Supplier<Health> health, InetSocketAddress address, Supplier<String> metrics)
+      throws IOException {
+    return listen(health, address, requireNonNull(metrics, "metrics"));
+  }
+
+  private static HealthEndpoint listen(
+      Supplier<Health> health, InetSocketAddress address, @Nullable Supplier<String> metrics)
+      throws IOException {
     requireNonNull(health, "health");
     try {
       return new HealthEndpoint(
-          new EndpointConnections(address, request -> answer(request, health)));
+          new EndpointConnections(address, request -> answer(request, health, metrics)));
     } catch (BindException e) {
       throw new IOException(
           "the health endpoint cannot listen on " + address + " (" + e.getMessage()
@@ -76,11 +96,15 @@ public final class HealthEndpoint implements AutoCloseable {
     return connections.address();
   }
 
-  private static byte[] answer(String request, Supplier<Health> source) {
+  private static byte[] answer(
+      String request, Supplier<Health> source, @Nullable Supplier<String> metrics) {
     String[] words = request.split("[ ?]", 3);
     boolean isHead = words[0].equals("HEAD");
     if (words.length < 2 || !(isHead || words[0].equals("GET"))) {
       return response(405, "text/plain", "use GET", false);
+    }
+    if (metrics != null && words[1].equals("/metrics")) {
+      return scrape(metrics, isHead);
     }
     try {
       return switch (words[1]) {
@@ -97,6 +121,15 @@ public final class HealthEndpoint implements AutoCloseable {
       };
     } catch (RuntimeException e) {
       String text = "the health cannot be determined: " + Failures.describe(e);
+      return response(500, "text/plain", text, isHead);
+    }
+  }
+
+  private static byte[] scrape(Supplier<String> metrics, boolean isHead) {
+    try {
+      return response(200, "text/plain; version=0.0.4", metrics.get().stripTrailing(), isHead);
+    } catch (RuntimeException e) {
+      String text = "the metrics cannot be read: " + Failures.describe(e);
       return response(500, "text/plain", text, isHead);
     }
   }

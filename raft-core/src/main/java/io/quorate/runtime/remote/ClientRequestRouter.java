@@ -212,9 +212,18 @@ public final class ClientRequestRouter {
       ClientResponse refusal = ClientResponse.of(
           Outcome.TRY_AGAIN,
           self + " does not run group " + request.group().value()
-              + (others.isEmpty() ? "" : ", but for example " + others));
+              + (others.isEmpty() ? "" : ", but for example " + others)
+              + adviceFor(request.group(), others));
       answer.accept(IdentityFields.withoutGroup(self, refusal));
     }
+  }
+
+  /** A request for group 0 usually comes from a caller that has chosen no group. */
+  private static String adviceFor(GroupId wanted, List<Long> running) {
+    return wanted.equals(GroupId.FIRST) && running.size() == 1
+        ? ". To use that group, build the client with .group(" + running.get(0)
+            + "), or run quorate with --group " + running.get(0)
+        : "";
   }
 
   /** Refuses a request about all groups that is meant for another cluster, or returns true. */

@@ -8,6 +8,7 @@ import io.quorate.SnapshotPolicy;
 import io.quorate.model.Internal;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.properties.GivenSettings;
+import io.quorate.transport.netty.tool.ToolProperties;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -55,6 +56,10 @@ import java.util.Optional;
  * backup} accepts any name in an existing directory, with a warning.
  */
 public final class RaftProperties {
+  static {
+    ToolProperties.setAccessor(properties -> ((RaftProperties) properties).forTool());
+  }
+
   private final GivenSettings given;
   private final RaftConfig config;
 
@@ -90,10 +95,19 @@ public final class RaftProperties {
    * @throws IllegalArgumentException as {@link #of} does; the message also names the file
    */
   public static RaftProperties load(Path file) throws IOException {
+    return load(file, Map.of());
+  }
+
+  /**
+   * Reads a file as {@link #load(Path)} does, and adds settings that take precedence over it. So
+   * all servers can share one file, and get their {@code id} from the command line.
+   */
+  public static RaftProperties load(Path file, Map<?, ?> overrides) throws IOException {
     try {
-      return new RaftProperties(GivenSettings.load(SettingTable.names(), file));
+      return new RaftProperties(GivenSettings.load(SettingTable.names(), file, overrides));
     } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException(file + ": " + e.getMessage(), e);
+      String source = file + (overrides.isEmpty() ? "" : " with its overrides");
+      throw new IllegalArgumentException(source + ": " + e.getMessage(), e);
     }
   }
 
@@ -121,6 +135,15 @@ public final class RaftProperties {
   @SuppressWarnings("InvalidBlockTag")
   public Optional<Tls> tls() {
     return TlsSettings.read(given);
+  }
+
+  private ToolProperties forTool() {
+    return new ToolProperties(
+        given.require(SettingTable.ID),
+        given.value(SettingTable.DATA_DIRECTORY).orElse(null),
+        given.value(SettingTable.SEEDS).isPresent(),
+        given.value(SettingTable.OPEN_ADMINISTRATION).orElse(false),
+        transport().settings());
   }
 
   private NettyTransportBuilder transport(String cluster, NodeId self) {

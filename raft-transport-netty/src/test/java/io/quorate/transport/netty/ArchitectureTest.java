@@ -75,7 +75,7 @@ class ArchitectureTest {
         "settings",
         "threads",
         "tls");
-    allow("tool", "client", "overview");
+    allow("tool", "client", "overview", "settings", "threads", "tls");
   }
 
   /** Lets a package use these ones. They must stand before it, so there is no circle. */

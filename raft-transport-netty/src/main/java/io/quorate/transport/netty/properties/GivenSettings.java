@@ -7,10 +7,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -20,7 +22,7 @@ public final class GivenSettings {
   private static final Pattern QUOTED = Pattern.compile("\"[^\"]*\"|'[^']*'");
 
   private final Map<String, String> texts = new HashMap<>();
-  private final boolean isOfFile;
+  private final Set<String> namesOfFile = new HashSet<>();
 
   /** Each path is parsed once, because its parser looks at the disk and may warn. */
   private final Map<String, Path> paths = new ConcurrentHashMap<>();
@@ -33,18 +35,25 @@ public final class GivenSettings {
    */
   private GivenSettings(
       List<String> names, List<Map.Entry<String, String>> properties, boolean isOfFile) {
-    this.isOfFile = isOfFile;
     for (Map.Entry<String, String> property : properties) {
       String name = SettingNames.find(names, property.getKey());
       if (texts.put(name, about(name, () -> text(property.getValue()))) != null) {
         throw new IllegalArgumentException(name + " is set twice: remove one of them");
       }
     }
+    if (isOfFile) {
+      namesOfFile.addAll(texts.keySet());
+    }
   }
 
-  /** Takes the entries of a {@link PropertiesFile}. */
-  public static GivenSettings load(List<String> names, Path file) throws IOException {
-    return new GivenSettings(names, PropertiesFile.read(file), /* isOfFile= */ true);
+  /** Takes the entries of a {@link PropertiesFile}, and others that take precedence. */
+  public static GivenSettings load(List<String> names, Path file, Map<?, ?> overrides)
+      throws IOException {
+    GivenSettings all = new GivenSettings(names, PropertiesFile.read(file), /* isOfFile= */ true);
+    Map<String, String> replaced = of(names, overrides).texts;
+    all.texts.putAll(replaced);
+    all.namesOfFile.removeAll(replaced.keySet());
+    return all;
   }
 
   /** Takes the entries of a map, and the defaults if it is a {@link Properties}. */
@@ -82,7 +91,8 @@ public final class GivenSettings {
   private <V> V parse(Setting<?, V> setting, String text) {
     if (setting.parser() instanceof PathParser parser) {
       return (V) paths.computeIfAbsent(
-          setting.name(), name -> isOfFile ? parser.applyInFile(text) : parser.apply(text));
+          setting.name(),
+          name -> namesOfFile.contains(name) ? parser.applyInFile(text) : parser.apply(text));
     }
     return setting.parser().apply(text);
   }
