@@ -25,11 +25,6 @@
       <artifactId>micrometer-core</artifactId>
     </dependency>
 
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>raft-testing</artifactId>
-      <scope>test</scope>
-    </dependency>
     <!-- Shows the names that Prometheus sees. -->
     <dependency>
       <groupId>io.micrometer</groupId>
@@ -54,4 +49,23 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- The demo builds this module for the tool, but not the modules that only tests need. -->
+      <id>test-tools</id>
+      <activation>
+        <property>
+          <name>!demo</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.quorate</groupId>
+          <artifactId>raft-testing</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

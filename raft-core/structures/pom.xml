@@ -27,11 +27,6 @@
       <optional>true</optional>
     </dependency>
 
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>raft-testing</artifactId>
-      <scope>test</scope>
-    </dependency>
     <!-- Only the recipes of the manual use these two. -->
     <dependency>
       <groupId>net.javacrumbs.shedlock</groupId>
@@ -46,4 +41,23 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <!-- The demo builds this module for the tool, but not the modules that only tests need. -->
+      <id>test-tools</id>
+      <activation>
+        <property>
+          <name>!demo</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.quorate</groupId>
+          <artifactId>raft-testing</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -25,6 +25,22 @@
       <artifactId>raft-transport-netty</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>raft-structures</artifactId>
+    </dependency>
+    <!-- Optional, because a registry would change the metrics of a Spring application that embeds the tool. -->
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>raft-micrometer</artifactId>
+      <version>${project.version}</version>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-registry-prometheus</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
@@ -41,6 +57,15 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <executions>
+          <execution>
+            <id>default-compile</id>
+            <configuration>
+              <!-- raft-micrometer is an automatic module, which has no name until it is packaged. -->
+              <compilerArgs combine.children="append">
+                <arg>--add-reads=quorate.cli=ALL-UNNAMED</arg>
+              </compilerArgs>
+            </configuration>
+          </execution>
           <execution>
             <id>default-testCompile</id>
             <configuration>
@@ -64,7 +89,7 @@
               <goal>test</goal>
             </goals>
             <configuration>
-              <test>BundledNoticesIT</test>
+              <test>BundledNoticesIT,PackagedServerIT</test>
             </configuration>
           </execution>
         </executions>
@@ -105,12 +130,21 @@
             <configuration>
               <outputFile>${project.build.directory}/quorate.jar</outputFile>
               <createDependencyReducedPom>false</createDependencyReducedPom>
+              <artifactSet>
+                <!-- The server computes no percentiles with Micrometer, and serves only the text format. -->
+                <excludes>
+                  <exclude>org.hdrhistogram:HdrHistogram</exclude>
+                  <exclude>io.prometheus:prometheus-metrics-exposition-formats</exclude>
+                </excludes>
+              </artifactSet>
               <filters>
                 <filter>
                   <artifact>*:*</artifact>
                   <excludes>
                     <exclude>**/module-info.class</exclude>
                     <exclude>META-INF/INDEX.LIST</exclude>
+                    <!-- THIRD-PARTY-NOTICES.txt has all of them. -->
+                    <exclude>META-INF/NOTICE</exclude>
                   </excludes>
                 </filter>
               </filters>

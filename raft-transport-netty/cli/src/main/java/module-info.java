@@ -9,6 +9,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 module quorate.cli {
   requires info.picocli;
+  requires io.quorate.structures;
   requires io.quorate.transport.netty;
   requires static jdk.httpserver;
   requires static org.jspecify;
@@ -24,6 +25,10 @@ module quorate.cli {
       info.picocli;
   opens io.quorate.cli.directory to
       info.picocli;
+  opens io.quorate.cli.map to
+      info.picocli;
   opens io.quorate.cli.recovery to
+      info.picocli;
+  opens io.quorate.cli.server to
       info.picocli;
 }

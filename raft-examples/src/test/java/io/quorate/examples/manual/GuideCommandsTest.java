@@ -81,7 +81,9 @@ class GuideCommandsTest {
   }
 
   static Stream<Page> guidesWithCommands() {
-    return guides().filter(page -> page.shellLines().stream().anyMatch(GuideCommandsTest::isRun));
+    return guides()
+        .filter(page -> !page.equals(LockServiceGuideTest.GUIDE))
+        .filter(page -> page.shellLines().stream().anyMatch(GuideCommandsTest::isRun));
   }
 
   private static boolean isRun(String line) {
@@ -159,7 +161,7 @@ class GuideCommandsTest {
   }
 
   /** Retries a request for two minutes, unless its exit code says that the usage is wrong. */
-  private static String retried(String request) {
+  static String retried(String request) {
     // On a busy machine, the status can report a slow disk for minutes, and then exits with 1.
     String condition = request.matches(".*quorate\\S* status.*")
         ? "{ " + request + " || [ $? = 1 ]; } | grep -w follower"

@@ -250,6 +250,7 @@ class QuorateCommandsTest {
             .start();
         Structures structures = Structures.builder()
             .lease(Await.LIMIT)
+            .clients()
             .start(server, 1, node -> node.bootstrap(List.of(self)))) {
       long token = structures.leasedLock("job").tryAcquire().orElseThrow().getFence();
       String target = " --group 1 --cluster " + Servers.CLUSTER + " --server 127.0.0.1:"
@@ -258,12 +259,24 @@ class QuorateCommandsTest {
       note("lock release", run("lock release --yes job " + token + target));
       note("lock release, not held", run("lock release --yes job " + token + target));
 
-      // This command runs until its process ends.
-      Object[] words = ("ui --json" + target).split(" ", -1);
-      try (ChildProcess ui =
-          ChildProcess.piped(Jvm.quick().running(Quorate.class, words), Redirect.DISCARD)) {
-        facts.addAll(JsonKeys.of("ui", requireNonNull(ui.line(), "ui has ended")));
-      }
+      note("map put", run("map put settings a 1" + target));
+      structures.map("settings").set("b", "2");
+      note("map get", run("map get settings a" + target));
+      note("map list", run("map list settings --limit 1" + target));
+      note("map remove", run("map remove settings a" + target));
+      note("map get, absent", run("map get settings a" + target));
+
+      noteFirstLine("ui", target);
+      noteFirstLine("map watch", " settings" + target);
+    }
+  }
+
+  /** Notes the JSON of a command that runs until its process ends. */
+  private void noteFirstLine(String command, String arguments) throws IOException {
+    Object[] words = (command + " --json" + arguments).split(" ", -1);
+    try (ChildProcess process =
+        ChildProcess.piped(Jvm.quick().running(Quorate.class, words), Redirect.DISCARD)) {
+      facts.addAll(JsonKeys.of(command, requireNonNull(process.line(), "the command has ended")));
     }
   }
 

@@ -17,10 +17,13 @@ import io.quorate.cli.console.Output;
 import io.quorate.cli.console.UsageException;
 import io.quorate.cli.directory.LogCommand;
 import io.quorate.cli.directory.RehearseCommand;
+import io.quorate.cli.map.MapCommand;
 import io.quorate.cli.recovery.BackupCommand;
 import io.quorate.cli.recovery.ForceConfigurationCommand;
 import io.quorate.cli.recovery.RestoreCommand;
+import io.quorate.cli.server.ServerCommand;
 import java.util.List;
+import java.util.Properties;
 import picocli.AutoComplete.GenerateCompletion;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -34,7 +37,8 @@ import picocli.CommandLine.ScopeType;
     mixinStandardHelpOptions = true,
     scope = ScopeType.INHERIT,
     versionProvider = ReleaseProvider.class,
-    description = "Administers and repairs the clusters of any application that uses Quorate.",
+    description = "Administers and repairs the clusters of any application that uses Quorate,"
+        + " and runs a lock service.",
     footer = {
       "",
       "Exit codes: 0 all is well, 1 a problem was found or the request failed, 2 a wrong argument."
@@ -48,6 +52,8 @@ import picocli.CommandLine.ScopeType;
       SpreadCommand.class,
       VersionCommand.class,
       LockCommand.class,
+      MapCommand.class,
+      ServerCommand.class,
       RehearseCommand.class,
       BackupCommand.class,
       RestoreCommand.class,
@@ -61,9 +67,16 @@ public final class Quorate {
 
   /** Runs a command, and exits with its code. */
   public static void main(String[] args) {
-    // The commands print all messages for users themselves. A file with this setting would also
+    // Only a server has a log; the others print their messages. A file with this setting would also
     // switch off the log of an application that has this jar on its class path.
-    System.getProperties().putIfAbsent("org.slf4j.simpleLogger.defaultLogLevel", "off");
+    Properties system = System.getProperties();
+    String logger = "org.slf4j.simpleLogger.";
+    if (isCommand("server", args)) {
+      system.putIfAbsent(logger + "showDateTime", "true");
+      system.putIfAbsent(logger + "dateTimeFormat", "yyyy-MM-dd'T'HH:mm:ss.SSSXXX");
+    } else {
+      system.putIfAbsent(logger + "defaultLogLevel", "off");
+    }
     System.exit(run(args));
   }
 
@@ -72,7 +85,12 @@ public final class Quorate {
    * own program.
    */
   public static int run(String... args) {
-    return commandLine().execute(args);
+    // A key or a value that begins with "@" must not be replaced by the content of a file.
+    return commandLine().setExpandAtFiles(!isCommand("map", args)).execute(args);
+  }
+
+  private static boolean isCommand(String name, String[] args) {
+    return args.length > 0 && args[0].equals(name);
   }
 
   static CommandLine commandLine() {
@@ -93,7 +111,8 @@ public final class Quorate {
     return printError(
         command,
         parsed.expandedArgs(),
-        Output.reasonOf(thrown) + TlsOptions.adviceAfter(thrown),
+        Output.reasonOf(thrown)
+            + (command.getCommand() instanceof ServerCommand ? "" : TlsOptions.adviceAfter(thrown)),
         thrown instanceof UsageException ? 2 : 1);
   }
 

@@ -60,7 +60,7 @@ public abstract class ClusterCommand implements Callable<Integer> {
       names = "--group",
       paramLabel = "N",
       defaultValue = "0",
-      description = "Group id on a RaftServer (Multi-Raft). Default: 0.")
+      description = "Group id on a RaftServer (Multi-Raft). Default: ${DEFAULT-VALUE}.")
   private long group;
 
   @Option(
@@ -163,7 +163,10 @@ public abstract class ClusterCommand implements Callable<Integer> {
           && lacksGroup(overview)) {
         throw new UsageException("the cluster does not run group " + group + ", but for example "
             + overview.groups().keySet().stream().map(GroupId::value).limit(10).toList()
-            + ". Choose one with --group");
+            + ". Choose one with --group"
+            + (overview.groups().size() == 1
+                ? " " + overview.groups().keySet().iterator().next().value()
+                : ""));
       }
     }
     return Waits.join(reports);
@@ -242,17 +245,10 @@ public abstract class ClusterCommand implements Callable<Integer> {
     addresses = ArgumentConverters.checked(
         "--server or QUORATE_SERVERS", () -> NodeAddress.parseList(typed));
     var builder = builder();
-    String named = identityIn(identity, System.getenv("QUORATE_IDENTITY"));
-    if (named != null) {
-      var unused = ArgumentConverters.checked(
-          "--identity or QUORATE_IDENTITY", () -> builder.identity(named));
-    }
-    Tls tls = tlsOptions.tls();
-    if (tls != null) {
-      builder.tls(tls);
-    }
+    configure(builder);
+    String named = namedIdentity();
     if (named != null && !isGroupNamed() && takesAllGroups()) {
-      builder.group(groupWith(named, tls).value());
+      builder.group(groupWith(named, tlsOptions.tls()).value());
     }
     try (RaftClient<Bytes, Bytes> client = builder.build()) {
       ToolClient.of(client).certificateWarning().ifPresent(output::warn);
@@ -263,15 +259,33 @@ public abstract class ClusterCommand implements Callable<Integer> {
     }
   }
 
+  /** Gives a client the addresses, group, timeout, identity and certificate of this command. */
+  public final void configure(RaftClient.Builder<?, ?> builder) {
+    aim(builder);
+    String named = namedIdentity();
+    if (named != null) {
+      var unused = ArgumentConverters.checked(
+          "--identity or QUORATE_IDENTITY", () -> builder.identity(named));
+    }
+    Tls tls = tlsOptions.tls();
+    if (tls != null) {
+      builder.tls(tls);
+    }
+  }
+
+  private @Nullable String namedIdentity() {
+    return identityIn(identity, System.getenv("QUORATE_IDENTITY"));
+  }
+
+  private <C, R> RaftClient.Builder<C, R> aim(RaftClient.Builder<C, R> builder) {
+    return builder.servers(addresses).keepIdentity().group(group).timeout(timeout());
+  }
+
   private RaftClient.Builder<Bytes, Bytes> builder() {
     return ArgumentConverters.checked(
             "--cluster or QUORATE_CLUSTER",
             () -> RaftClient.builder(cluster(), Codec.bytes(), Codec.bytes()))
-        .servers(addresses)
-        .operator(true)
-        .keepIdentity()
-        .group(group)
-        .timeout(timeout());
+        .operator(true);
   }
 
   /** Returns whether the command is for all groups, unless the operator has chosen one. */
@@ -285,7 +299,7 @@ public abstract class ClusterCommand implements Callable<Integer> {
    * servers refuse it their list if that group has another one.
    */
   private GroupId groupWith(String named, @Nullable Tls tls) {
-    try (var client = (tls == null ? builder() : builder().tls(tls)).build()) {
+    try (var client = aim(tls == null ? builder() : builder().tls(tls)).build()) {
       return Waits.join(ToolClient.of(client).compareGivenServers())
           .ofGivenServers()
           .getOrDefault(UserInput.strip(named).toLowerCase(Locale.ROOT), GroupId.FIRST);

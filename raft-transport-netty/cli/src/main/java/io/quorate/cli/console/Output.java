@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -23,6 +25,11 @@ public final class Output {
 
   /** Erases a progress bar, which draws itself again at its next step. */
   private static final String CLEAR_LINE = "\r\033[K";
+
+  /** The bits of a POSIX file mode that tell the type, and the type of a terminal. */
+  private static final int FILE_TYPE = 0xF000;
+
+  private static final int CHARACTER_DEVICE = 0x2000;
 
   @Option(names = "--json", description = "Print JSON, for scripts.")
   private boolean json;
@@ -41,8 +48,43 @@ public final class Output {
    * @throws UncheckedIOException if the output is full or closed, so that a script keeps no part
    */
   public void print(Map<String, ?> data, String text) {
+    command.commandLine().getOut().println(json ? Json.of(data) : Printable.lines(text));
+    requireWritten();
+  }
+
+  /** Works like {@link #print}, with JSON in ASCII, so that no locale changes a user's data. */
+  public void printExactly(Map<String, ?> data, String text) {
+    command.commandLine().getOut().println(json ? inAscii(Json.of(data)) : Printable.lines(text));
+    requireWritten();
+  }
+
+  private static String inAscii(String json) {
+    StringBuilder ascii = new StringBuilder();
+    json.chars()
+        .forEach(c -> ascii.append(
+            c < 0x80 ? Character.toString(c) : "\\u" + HexFormat.of().toHexDigits((char) c)));
+    return ascii.toString();
+  }
+
+  /** Returns whether the standard output is a pipe or a file, and need not be JSON. */
+  public boolean takesBytes() {
+    try {
+      // Java has no console either if only the input is redirected, as under xargs.
+      int mode = (Integer) Files.getAttribute(Path.of("/dev/fd/1"), "unix:mode");
+      return !json && (mode & FILE_TYPE) != CHARACTER_DEVICE;
+    } catch (IOException | UnsupportedOperationException e) {
+      return !json && !ProgressBar.isTerminal();
+    }
+  }
+
+  /** Writes exactly these bytes to the standard output. */
+  public void write(byte[] bytes) {
+    System.out.writeBytes(bytes);
+    requireWritten();
+  }
+
+  private void requireWritten() {
     PrintWriter out = command.commandLine().getOut();
-    out.println(json ? Json.of(data) : Printable.lines(text));
     // Both classes hide their errors. The check also flushes.
     if (out.checkError() || System.out.checkError()) {
       throw new UncheckedIOException("cannot write the output", new IOException());

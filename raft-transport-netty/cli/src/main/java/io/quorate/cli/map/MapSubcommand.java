@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.cli.map;
+
+import io.quorate.Codec;
+import io.quorate.cli.cluster.ClusterCommand;
+import io.quorate.cli.console.Output;
+import io.quorate.cli.console.UsageException;
+import io.quorate.concurrent.Waits;
+import io.quorate.model.Bytes;
+import io.quorate.structures.RemoteStructures;
+import io.quorate.structures.ReplicatedMap;
+import io.quorate.structures.Structures;
+import io.quorate.structures.Versioned;
+import io.quorate.transport.netty.RaftClient;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.IDefaultValueProvider;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** A command for one map, which uses the cluster as any client of the structures does. */
+@Command(defaultValueProvider = MapSubcommand.GroupOne.class)
+abstract class MapSubcommand extends ClusterCommand {
+  @Parameters(index = "0", paramLabel = "MAP", description = "Name of the map.")
+  private String name;
+
+  @Option(
+      names = "--escaped",
+      description =
+          "Read \\xNN in an argument as a byte and \\\\ as a backslash, as list shows them.")
+  private boolean isEscaped;
+
+  static final class GroupOne implements IDefaultValueProvider {
+    @Override
+    public @Nullable String defaultValue(ArgSpec argument) {
+      return argument instanceof OptionSpec option && option.longestName().equals("--group")
+          ? "1"
+          : null;
+    }
+  }
+
+  abstract void runOn(ReplicatedMap<Bytes> map, Structures structures) throws Exception;
+
+  @Override
+  public final int run(RaftClient<Bytes, Bytes> client) throws Exception {
+    try (Structures structures = RemoteStructures.connect(cluster(), this::configure)) {
+      ReplicatedMap<Bytes> map = structures.map(text(name), Codec.bytes());
+      // Another state machine refuses this read, but might take a write for a command of its own.
+      CompletableFuture<?> probe = map.getAsync("-");
+      if (!Waits.await(probe, TimeUnit.SECONDS.toNanos(1))) {
+        var unused = reports(client); // It explains a wrong group.
+      }
+      var unused = Waits.join(probe);
+      client.close(); // A watch must not keep a connection that is reserved for operators.
+      runOn(map, structures);
+      return 0;
+    } catch (IllegalArgumentException e) {
+      throw new UsageException(Output.reasonOf(e));
+    }
+  }
+
+  final Bytes bytes(String argument) {
+    if (argument.indexOf(0xFFFD) >= 0) {
+      throw new UsageException("an argument has bytes that this locale cannot read: use a locale"
+          + " with UTF-8, or write them as \\xNN and add --escaped");
+    }
+    return isEscaped ? Escapes.parse(argument) : Bytes.utf8(argument);
+  }
+
+  final String text(String argument) {
+    String text = Escapes.textOf(bytes(argument));
+    if (text == null) {
+      throw new UsageException("a name or a key must be text in UTF-8");
+    }
+    return text;
+  }
+
+  /** Returns the JSON of a key. Its {@code value} is null for bytes that are no text. */
+  static Map<String, ?> json(String key, Versioned<Bytes> state) {
+    Bytes value = state.value();
+    Map<String, @Nullable Object> json = new LinkedHashMap<>();
+    json.put("key", key);
+    json.put("present", state.isPresent());
+    json.put("version", state.version());
+    json.put("value", value == null ? null : Escapes.textOf(value));
+    json.put(
+        "base64", value == null ? null : Base64.getEncoder().encodeToString(value.toByteArray()));
+    return json;
+  }
+}

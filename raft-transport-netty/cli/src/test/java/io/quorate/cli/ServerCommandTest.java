@@ -1,0 +1,186 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.Codec;
+import io.quorate.RaftServer;
+import io.quorate.StateMachine;
+import io.quorate.fixtures.Await;
+import io.quorate.fixtures.ChildProcess;
+import io.quorate.fixtures.Jvm;
+import io.quorate.structures.Structures;
+import io.quorate.transport.netty.RaftProperties;
+import io.quorate.transport.netty.loopback.LoopbackPorts;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The command {@code server}, on a thread of the test or as a process. */
+@Timeout(120)
+class ServerCommandTest {
+  private final String address = LoopbackPorts.reserveAddress();
+  private Path file;
+  private Path data;
+
+  @BeforeEach
+  void writeSettings(@TempDir Path directory) throws IOException {
+    data = directory.resolve("data");
+    file = Files.writeString(
+        directory.resolve("locks.properties"),
+        "id=n1\ncluster=locks\nelectionTimeout=200ms\nseeds=n1=" + address + "\ndataDirectory="
+            + data.toString().replace('\\', '/'));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      --set=electionTimeot=1s           | 2 | did you mean electionTimeout
+      --set=ELECTION_TIMEOUT=5          | 2 | electionTimeout:
+      --set=id=                         | 2 | the value is missing
+      --set=id=n9                       | 2 | choose an id among the seeds
+      --set=dataDirectory=~/data        | 2 | dataDirectory:
+      --set=transport.tls=absent        | 1 | absent
+      --set=transport.listen=0.0.0.0:P  | 2 | openAdministration=true
+      --set=transport.clients=0.0.0.0:P | 2 | openAdministration=true
+      --set=transport.listen=127.0.0.1:P| 1 | cannot listen on
+      --http=127.0.0.1:P                | 1 | cannot listen on
+      --http=8081                       | 2 | the host is missing
+      --set=maxCommandBytes=64MiB       | 2 | maxCommandBytes
+      --dev                             | 2 | either
+      --set=transport.listen=0.0.0.0:P --set=transport.tls=t --set=transport.tls.allowPlain=on | 2 | without TLS
+      """)
+  void aWrongSettingGivesOneLineAndWritesNothing(String options, int code, String cause)
+      throws IOException {
+    try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      assertRefused(
+          server(options.replace(":P", ":" + taken.getLocalPort()).split(" ", -1)), code, cause);
+    }
+    assertThat(data).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"id", "cluster", "seeds", "dataDirectory"})
+  void namesAMissingSetting(String name) throws IOException {
+    Files.writeString(file, Files.readString(file).replaceFirst("(?m)^" + name + "=.*", ""));
+    assertRefused(server(), 2, name + " is missing");
+  }
+
+  @Test
+  void developmentKeepsNoDirectory() {
+    assertRefused(
+        Run.of(
+            "server", "--dev", "--set=transport.listen=" + address, "--set=dataDirectory=" + data),
+        2,
+        "give a FILE");
+  }
+
+  @Test
+  @Tag("slow")
+  void keepsItsDataAndRefusesItToOthers() throws Exception {
+    whileServing(() -> assertThat(client("map put m k v").code()).isZero());
+
+    assertRefused(server("--set=cluster=other"), 1, "the cluster locks, not of other");
+    assertRefused(server("--set=id=n2", "--set=seeds=n2=" + address), 1, "server n1, not of n2");
+
+    whileServing(() -> {
+      assertThat(client("map list m").out()).containsPattern("k +v");
+      assertThat(client("lock list").err()).contains("--group 1");
+    });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, data of group 0", "2, data of group 2", "1, data of another program"})
+  void refusesTheDirectoryOfAnApplication(long group, String cause) throws IOException {
+    try (RaftServer other =
+        RaftProperties.load(file).applyTo(RaftServer.builder()).start()) {
+      StateMachine<Long, Long> echo = entry -> entry.command();
+      other.node(group, echo, Codec.int64()).start().propose(1L).join();
+    }
+    assertRefused(server(), 1, cause);
+    assertThat(data.resolve("cluster")).doesNotExist();
+  }
+
+  @Test
+  @Tag("slow")
+  @DisabledOnOs(OS.WINDOWS)
+  void aLeaderHandsOverAtSigterm() throws Exception {
+    // Without election timers, only a transfer makes the second server begin a term.
+    String seeds = "n1=" + address + ",n2=" + LoopbackPorts.reserveAddress();
+    var ofSecond = RaftProperties.load(
+        file,
+        Map.of(
+            "id",
+            "n2",
+            "seeds",
+            seeds,
+            "electionTimers",
+            false,
+            "electionTimeout",
+            "5s",
+            "dataDirectory",
+            data.resolveSibling("n2")));
+    try (RaftServer second = ofSecond.applyTo(RaftServer.builder()).start();
+        Structures structures = Structures.start(second, 1);
+        ChildProcess first = ChildProcess.start(
+            Jvm.quick()
+                .running(
+                    Quorate.class,
+                    "server",
+                    file,
+                    "--set=seeds=" + seeds,
+                    "--set=electionTimeout=5s"),
+            data.resolveSibling("output"))) {
+      Await.until(first::output, () -> second.health().ready());
+      structures.map("m").set("k", "v");
+      long term = structures.node().status().term();
+
+      first.terminate();
+
+      assertThat(first.awaitExit(Await.LIMIT)).isEqualTo(143);
+      Await.until(first::output, () -> structures.node().status().term() > term);
+      assertThat(first.output()).contains("INFO");
+    }
+  }
+
+  private void whileServing(Runnable use) throws Exception {
+    FutureTask<Run> server = new FutureTask<>(() -> server());
+    Thread thread = new Thread(server);
+    thread.start();
+    try {
+      use.run();
+    } finally {
+      thread.interrupt();
+    }
+    assertThat(server.get().code()).isZero();
+    assertThat(server.get().err()).isEmpty();
+  }
+
+  private Run server(String... options) {
+    return Run.of(Stream.concat(Stream.of("server", file.toString()), Stream.of(options))
+        .toArray(String[]::new));
+  }
+
+  private Run client(String words) {
+    return Run.of((words + " --timeout=50s --cluster=locks --server=" + address).split(" ", -1));
+  }
+
+  private static void assertRefused(Run run, int code, String cause) {
+    assertThat(run.err()).hasLineCount(1).contains(cause);
+    assertThat(run.code()).isEqualTo(code);
+  }
+}
