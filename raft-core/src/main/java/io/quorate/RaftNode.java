@@ -101,16 +101,17 @@ public interface RaftNode<C, R> extends AutoCloseable {
    *
    * <p>The timeout is {@link RaftConfig#requestTimeout}.
    *
-   * <p>The commands that one thread gives to this node take effect in that order, also if the
-   * thread does not wait for their results. A command that fails leaves a gap, and does not stop
-   * later ones. One with an unknown outcome takes effect in its place, or never.
+   * <p>If one call on this node returns before the next begins, their commands take effect in that
+   * order, also if nobody waits for the results. So a coroutine, an actor or a lock orders commands
+   * like a thread. A command that fails leaves a gap, and does not stop later ones. One with an
+   * unknown outcome takes effect in its place, or never.
    *
    * <p>While a command is retried, the later commands of this node wait for it as their timeouts
    * run, also those of other threads. A command with an idempotency key keeps its place, but a
    * repeat only returns the result of the first command. While the keys are not switched on, it
-   * holds back only its own thread. If the cluster cannot switch them on within about three
-   * seconds, later commands of that thread without a key pass it. They wait for at most half of
-   * their timeout.
+   * holds back the later commands. Those without a key wait for at most about three seconds or half
+   * of their timeout, and then pass it. They also pass a command with a longer timeout that another
+   * thread has proposed behind a key of its own.
    *
    * @return completes when a majority has stored the command and this server has applied it. So a
    *     later {@linkplain ReadConsistency#LOCAL local read} on this server sees the command. The
@@ -277,10 +278,11 @@ public interface RaftNode<C, R> extends AutoCloseable {
    * registration. Two services of one registration never overlap on one server.
    *
    * <p><b>They can overlap on two servers.</b> If a network partition isolates a leader, its
-   * service may run beside the service of the next leader for up to two election timeouts, and
-   * longer if its process stands still. Only the fencing token {@link Leadership#fence} protects
-   * you then. Commands that the old service proposes with {@link Leadership#propose} have no
-   * effect. Other systems must check the token themselves.
+   * service may run beside the service of the next leader for up to two election timeouts. The
+   * overlap has no bound if the old leader is behind a congested link, or if its process stands
+   * still. Only the fencing token {@link Leadership#fence} protects you then. Commands that the old
+   * service proposes with {@link Leadership#propose} have no effect. Other systems must check the
+   * token themselves.
    *
    * <p>{@link #close} waits at most one second for the service to close.
    *

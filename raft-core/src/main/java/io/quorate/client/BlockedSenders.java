@@ -3,36 +3,44 @@ package io.quorate.client;
 
 import io.quorate.FailureReason;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 
 /**
- * The threads of a client whose oldest command has an <em>obstacle</em> of its own: its size, or
- * its key while the keys are off. Their commands wait here, outside the {@link CommandChain} and
- * without numbers, so that other threads pass them. The command with the obstacle returns to the
- * end of the chain for each retry, and the others follow when it has ended.
+ * The commands of a client that have an <em>obstacle</em> of their own, and those behind them. A
+ * command that lacks room holds back its thread. One whose key is not switched on holds back all
+ * later commands: those without a key for their {@link KeyPatience}. They all wait here, outside
+ * the {@link CommandChain} and without numbers, so that others can pass them. The command with the
+ * obstacle returns to the end of the chain for each retry.
  *
  * <p>A command with a key that may have been applied keeps its number, and is retried outside the
- * chain. It was the oldest one there, so its number clears the way for no other. That number stops
- * the window of the session, so other commands with keys spend no numbers on retries meanwhile.
+ * chain. It was the oldest one there, so its number clears the way for no other.
  */
 final class BlockedSenders<C extends ClientSession.Call> {
+  /** Time for which a short timeout trusts a refusal, because it cannot wait for the next one. */
+  private static final long TRUST_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
   private final CommandChain<C> chain;
   private final KeyPatience patience = new KeyPatience();
 
-  /** The commands of each thread, by their arrival. */
-  private final Map<Thread, TreeMap<Long, C>> threads = new LinkedHashMap<>();
+  /** The commands by their arrival. */
+  private final Map<Long, C> line = new TreeMap<>();
+
+  // What the last call of takeFree has left in the line.
+  private final Set<Thread> lackingRoom = new HashSet<>();
+  private boolean lacksKeys;
 
   /** A command may have become free since the last call of {@link #takeFree}. */
   private boolean hasChanged;
 
   /**
    * Time of the last answer that the keys are off. The patience runs only until then, because a
-   * server that has just restarted gives that answer too.
+   * server of preview 6 or earlier that has just restarted gives that answer too.
    */
   private long keysOffAt;
 
@@ -40,26 +48,24 @@ final class BlockedSenders<C extends ClientSession.Call> {
     this.chain = chain;
   }
 
-  /** Keeps a new command if its thread is blocked, and returns whether it has done so. */
+  /** Keeps a new command if it may have to wait, and returns whether it has done so. */
   boolean keeps(C call) {
-    if (threads.isEmpty() || !threads.containsKey(call.command().sender)) {
+    RetriedCommand command = call.command();
+    boolean isBehindKey = lacksKeys && (command.hasKey() || !patience.isOver(keysOffAt));
+    if (line.isEmpty() || !(hasChanged || isBehindKey || lackingRoom.contains(command.sender))) {
       return false;
     }
-    add(call);
-    hasChanged |= !call.command().hasKey() && isImpatient(call, call.command().madeAt);
+    line.put(command.arrival, call);
+    hasChanged |= isImpatient(call, command.madeAt);
     return true;
-  }
-
-  private void add(C call) {
-    RetriedCommand command = call.command();
-    threads.computeIfAbsent(command.sender, any -> new TreeMap<>()).put(command.arrival, call);
-    command.isProbe = false;
   }
 
   private boolean isImpatient(C call, long now) {
     // Without the lower limit, a few old answers would let each command pass near its deadline.
     long rest = Math.max(call.deadline() - now, (call.deadline() - call.command().madeAt) / 3);
-    return patience.isOverFor(keysOffAt + rest, keysOffAt);
+    long offUntil = keysOffAt + Math.min(now - keysOffAt, TRUST_NANOS);
+    return !call.command().hasKey()
+        && (patience.isOver(keysOffAt) || patience.hasLasted(rest, offUntil));
   }
 
   void onKeysOff(RetriedCommand command, long now) {
@@ -71,6 +77,7 @@ final class BlockedSenders<C extends ClientSession.Call> {
     keysOffAt = now;
     patience.begin(now);
     chain.onKeysOff();
+    onTimePassed();
   }
 
   void onKeysOn() {
@@ -80,8 +87,8 @@ final class BlockedSenders<C extends ClientSession.Call> {
 
   /**
    * Takes the oldest command of the chain, which has an obstacle, and those that must stay behind
-   * it. Takes none while an attempt of the latter may still arrive, because the commands of other
-   * threads would clear its way.
+   * it. Takes none while an attempt of the latter may still arrive, because passing commands would
+   * clear its way.
    *
    * @return the commands that have left the chain
    */
@@ -90,11 +97,12 @@ final class BlockedSenders<C extends ClientSession.Call> {
     if (first.obstacle != FailureReason.KEYS_OFF && first.retries.isUnknown()) {
       return List.of();
     }
-    boolean onlyKeyed = first.obstacle == FailureReason.KEYS_OFF && patience.isOver(keysOffAt);
     List<C> blocked = new ArrayList<>(List.of(oldest));
     for (C call = chain.after(oldest); call != null; call = chain.after(call)) {
       RetriedCommand command = call.command();
-      if (command.sender.equals(first.sender) && (!onlyKeyed || command.hasKey())) {
+      if (first.obstacle == FailureReason.KEYS_OFF
+          ? command.hasKey() || !patience.isOver(keysOffAt)
+          : command.sender.equals(first.sender)) {
         if (command.retries.isUnderWay() || command.isPausing || command.retries.isUnknown()) {
           return List.of();
         }
@@ -107,7 +115,8 @@ final class BlockedSenders<C extends ClientSession.Call> {
         command.obstacle = null;
       }
       command.isResting = false;
-      add(call);
+      command.isProbe = false;
+      line.put(command.arrival, call);
       chain.remove(call);
     }
     hasChanged = true;
@@ -115,72 +124,53 @@ final class BlockedSenders<C extends ClientSession.Call> {
   }
 
   void remove(C call) {
-    TreeMap<Long, C> commands = threads.isEmpty() ? null : threads.get(call.command().sender);
-    hasChanged |= commands != null && commands.remove(call.command().arrival) != null;
+    call.command().lackedKeys = call.command().hasKey() && patience.hasBegun();
+    hasChanged |= !line.isEmpty() && line.remove(call.command().arrival) != null;
   }
 
   void onTimePassed() {
-    hasChanged = !threads.isEmpty();
+    hasChanged = !line.isEmpty();
   }
 
   boolean hasChanged() {
     return hasChanged;
   }
 
-  /** Returns the commands that must be sent now, each thread's in their order. */
+  /** Returns the commands that must be sent now. The retries come last, so none waits for them. */
   List<C> takeFree(long now) {
     hasChanged = false;
+    lacksKeys = false;
+    lackingRoom.clear();
+    KeyPatience.Scan scan = new KeyPatience.Scan();
+    line.values().stream()
+        .filter(call -> isImpatient(call, now))
+        .forEach(call -> scan.onImpatient(call.command().sender, call.command().arrival));
     List<C> free = new ArrayList<>();
-    boolean savesNumbers =
-        !chain.areKeysOn() && threads.values().stream().anyMatch(this::keepsNumber);
-    threads.values().forEach(commands -> takeFree(commands, now, savesNumbers, free));
-    threads.values().removeIf(TreeMap::isEmpty);
-    return free;
-  }
-
-  private boolean keepsNumber(NavigableMap<Long, C> commands) {
-    RetriedCommand first =
-        commands.isEmpty() ? null : commands.firstEntry().getValue().command();
-    return first != null && first.numbered != null && first.link == null;
-  }
-
-  private void takeFree(
-      NavigableMap<Long, C> commands, long now, boolean savesNumbers, List<C> free) {
-    boolean isBehindKey = false;
-    long lastImpatient = 0;
-    for (Iterator<C> all = commands.values().iterator(); all.hasNext(); ) {
+    List<C> probes = new ArrayList<>();
+    for (Iterator<C> all = line.values().iterator(); all.hasNext(); ) {
       C call = all.next();
       RetriedCommand command = call.command();
-      if (isBehindKey && command.arrival > lastImpatient) {
-        return;
-      } else if (isBehindKey && command.hasKey()) {
-        continue;
-      } else if (command.obstacle == null) {
+      boolean isHeld = command.hasKey() ? lacksKeys : scan.holds(command.sender, command.arrival);
+      if (lackingRoom.contains(command.sender)) {
+        isHeld = true;
+      } else if (command.obstacle == FailureReason.NO_ROOM_FOR_SIZE) {
+        lackingRoom.add(command.sender);
+      } else if (command.hasKey()
+          && (isHeld || command.isProbe || command.obstacle != null || patience.hasBegun())) {
+        lacksKeys = true;
+        scan.onKey(command.sender);
+      } else if (!isHeld) {
         free.add(call);
         all.remove();
         continue;
       }
-      boolean mustWait =
-          savesNumbers && command.numbered == null && command.obstacle == FailureReason.KEYS_OFF;
-      if (!command.isProbe && !mustWait && now - command.retryAt >= 0) {
+      boolean isDue = command.obstacle == null || now - command.retryAt >= 0;
+      if (isDue && !command.isProbe && (!isHeld || command.numbered != null)) {
         command.isProbe = true;
-        free.add(call);
-      }
-      if (command.obstacle != FailureReason.KEYS_OFF) {
-        return;
-      }
-      isBehindKey = true;
-      lastImpatient = lastImpatient(commands, now);
-    }
-  }
-
-  /** Returns the arrival of the last command that passes those with keys, or 0. */
-  private long lastImpatient(NavigableMap<Long, C> commands, long now) {
-    for (C call : commands.descendingMap().values()) {
-      if (!call.command().hasKey() && isImpatient(call, now)) {
-        return call.command().arrival;
+        probes.add(call);
       }
     }
-    return 0;
+    free.addAll(probes);
+    return free;
   }
 }

@@ -111,7 +111,7 @@ public final class ClientSession<C extends ClientSession.Call> {
     waiting.add(call);
   }
 
-  /** Ends the waits of blocked threads. The owner calls this often while it has open commands. */
+  /** Ends the waits of blocked commands. The owner calls this often while it has open commands. */
   public void tick() {
     blocked.onTimePassed();
     sendWaiting();
@@ -139,9 +139,7 @@ public final class ClientSession<C extends ClientSession.Call> {
     }
   }
 
-  /**
-   * Lets other threads pass a command with an obstacle. If they cannot, retries it in its place.
-   */
+  /** Lets others pass a command with an obstacle. If they cannot, retries it in its place. */
   private void moveRestingCommand() {
     C oldest = chain.oldest();
     if (oldest == null || !oldest.command().isResting) {
@@ -194,6 +192,9 @@ public final class ClientSession<C extends ClientSession.Call> {
       C call = next.element();
       if (isTooLate(call)) {
         owner.shed(next.remove());
+        continue;
+      } else if (chain.travelsAlone(call) && shedding.isTooLateAlone(call, owner.now())) {
+        owner.giveUp(next.remove());
         continue;
       }
       SessionCommand numbered = session.numbers.begin(call.command().bytes);

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * <p>An overloaded server gets as many commands as it had taken. After four such windows, it gets
  * one more with each result. So few commands travel twice.
  *
- * <p>Until the idempotency keys are known to be on, no command gets a number behind one of its
- * thread that has a key. If its attempt were lost, other threads could not pass while the keys stay
- * off, because their numbers would clear the way for that attempt.
+ * <p>Until the idempotency keys are known to be on, no command gets a number behind one that has a
+ * key. If its attempt were lost, later commands could not pass while the keys stay off, because
+ * their numbers would clear the way for that attempt.
  */
 final class CommandChain<C extends ClientSession.Call> {
   private static final long UNLIMITED = Integer.MAX_VALUE;
@@ -55,9 +55,6 @@ final class CommandChain<C extends ClientSession.Call> {
   private @Nullable Link<C> newest;
   private int held;
 
-  /** Number of commands with an idempotency key. */
-  private int keyed;
-
   private boolean areKeysOn;
 
   /** Rises when an attempt fails, because the attempts behind it will fail too. */
@@ -84,7 +81,6 @@ final class CommandChain<C extends ClientSession.Call> {
       newest.next = link;
     }
     newest = link;
-    keyed += call.command().hasKey() ? 1 : 0;
   }
 
   /** Removes a command that will never be sent again. Needs no memory. */
@@ -107,14 +103,22 @@ final class CommandChain<C extends ClientSession.Call> {
     link.previous = null;
     link.next = null;
     call.command().link = null;
-    keyed -= call.command().hasKey() ? 1 : 0;
   }
 
-  boolean areKeysOn() {
-    return areKeysOn;
+  /** Returns whether the later commands wait for the answer to this one, because of its key. */
+  boolean travelsAlone(C call) {
+    return !areKeysOn && call.command().hasKey();
   }
 
+  /** Ends the pauses of the commands that lacked the keys, so that they go again together. */
   void onKeysOn() {
+    for (Link<C> link = areKeysOn ? null : oldest; link != null; link = link.next) {
+      RetriedCommand command = link.call.command();
+      if (command.isResting && command.lackedKeys) {
+        command.isResting = false;
+        setHeld(link, true);
+      }
+    }
     areKeysOn = true;
   }
 
@@ -139,7 +143,9 @@ final class CommandChain<C extends ClientSession.Call> {
     Link<C> link = linkOf(call);
     return link == null
         || link.previous == null
-        || (link.previous.isInSession && !isBehindDoubtfulKey(link));
+        || (link.previous.isInSession
+            && !travelsAlone(link.previous.call)
+            && (oldest == null || !travelsAlone(oldest.call)));
   }
 
   void onNumbered(C call, SessionCommand numbered) {
@@ -195,19 +201,6 @@ final class CommandChain<C extends ClientSession.Call> {
   C after(C call) {
     Link<C> link = linkOf(call);
     return link == null || link.next == null ? null : link.next.call;
-  }
-
-  private boolean isBehindDoubtfulKey(Link<C> link) {
-    if (areKeysOn || keyed == 0) {
-      return false;
-    }
-    for (Link<C> earlier = link.previous; earlier != null; earlier = earlier.previous) {
-      RetriedCommand command = earlier.call.command();
-      if (command.hasKey() && command.sender.equals(link.call.command().sender)) {
-        return true;
-      }
-    }
-    return false;
   }
 
   private boolean isReady(Link<C> link) {

@@ -13,6 +13,9 @@ import java.util.concurrent.TimeUnit;
  * timeouts never starts it. Besides, a command that would come too late only waits, while earlier
  * ones keep the server busy. It still goes if their results come sooner than expected.
  *
+ * <p>Each shed command prolongs the shedding, so it needs an end of its own: a new command that
+ * succeeds quickly without queueing.
+ *
  * <p>The forecast takes the faster of two results whose attempts did not overlap, because an
  * election or a pause delays only one of them.
  */
@@ -64,6 +67,9 @@ final class LoadShedding {
   /** Latency of the last result that had only few commands of this client ahead. */
   private long unqueuedNanos;
 
+  /** Time that a queued command must have left if it travels alone. */
+  private long loneNanos;
+
   private static long timeoutOf(ClientSession.Call call) {
     return call.deadline() - call.command().madeAt;
   }
@@ -93,6 +99,13 @@ final class LoadShedding {
     last.place = command.place;
     unqueuedNanos = command.place <= FEW ? last.nanos : unqueuedNanos;
     resultAt = now;
+    loneNanos = command.hasKey() ? 0 : loneNanos;
+    if (!command.isUrgent
+        && command.madeAt - missedAt > 0
+        && command.sentAt - command.madeAt < missedTimeout / QUEUED_PART
+        && last.nanos < missedTimeout / 2) {
+      missedTimeout = 0;
+    }
     onReturned(command);
   }
 
@@ -108,7 +121,18 @@ final class LoadShedding {
     long timeout = timeoutOf(call);
     if (command.attempt == 0 || hasQueued(call, command.sentAt)) {
       onMissed(timeout, now);
+      if (command.hasKey() && command.place > 0) {
+        loneNanos = Math.min(SLOW_NANOS, Math.max(loneNanos, 2 * (now - command.sentAt)));
+      }
     }
+  }
+
+  /**
+   * Returns whether a command is too old to find out whether the keys are on. In a queue, each one
+   * would get its turn too late for an answer, and the client would never learn it.
+   */
+  boolean isTooLateAlone(ClientSession.Call call, long now) {
+    return call.deadline() - now < Math.min(loneNanos, timeoutOf(call) / 2);
   }
 
   private void onMissed(long timeout, long now) {
@@ -149,10 +173,14 @@ final class LoadShedding {
 
   /** Returns whether a short queue was quick, and its pace explains the latency of the long one. */
   private boolean isOwnBacklog() {
-    long latency = Math.max(last.nanos, before.nanos);
-    return latency >= SLOW_NANOS
-        && unqueuedNanos < latency / 2
+    return Math.max(last.nanos, before.nanos) >= SLOW_NANOS
+        && growsWithQueue()
         && nanosPerResult() <= unqueuedNanos;
+  }
+
+  /** Returns whether many commands were slower than few, which is not so for a mere distance. */
+  private boolean growsWithQueue() {
+    return unqueuedNanos < Math.max(last.nanos, before.nanos) / 2;
   }
 
   private long nanosPerResult() {
@@ -182,7 +210,7 @@ final class LoadShedding {
     if (hasQueued(call, now)) {
       // The latency may be due to other callers. New commands find out whether it has fallen.
       forecast = Math.max(forecast, Math.min(last.nanos, before.nanos));
-    } else if (inFlight == 0 || now - resultAt >= RECENT_NANOS) {
+    } else if (inFlight == 0 || now - resultAt >= RECENT_NANOS || !growsWithQueue()) {
       return false;
     }
     if (isOwnBacklog()) {

@@ -60,13 +60,13 @@ public final class RetriedCommand {
   /** End of the pause after that refusal. */
   long retryAt;
 
-  /** The last attempt that has ended was refused because the keys are off. */
+  /** The keys were off at the end of the last attempt, or at the end of the command. */
   boolean lackedKeys;
 
   /** The command spends that pause in the chain. */
   boolean isResting;
 
-  /** The command is being retried, while the later ones of its thread are blocked. */
+  /** The command is being retried, while later ones are blocked. */
   boolean isProbe;
 
   /** The owner of the session will send the command after a pause. */
@@ -125,6 +125,11 @@ public final class RetriedCommand {
     int distance = link == null ? 0 : link.distance();
     Fields fields = hasKey() ? IdempotencyKeyField.FIELDS : Fields.NONE;
     return distance == 0 ? fields : PredecessorField.addTo(fields, distance);
+  }
+
+  /** Returns whether an ended command has a key, and the keys were still off. */
+  public boolean lackedKeys() {
+    return lackedKeys;
   }
 
   boolean hasKey() {

@@ -31,11 +31,12 @@ class BlockedSendersTest {
   private static final int SEEDS = Boolean.getBoolean("quorate.thorough") ? 1_000 : 200;
 
   @Test
-  @DisplayName("each thread's commands are applied once and in order, whatever blocks some of them")
+  @DisplayName("commands are applied once and in order, whatever blocks some of them")
   void randomRuns() {
     List<Iterator<RetriedCommand>> threads = List.of(thread(1), thread(2), thread(3));
     for (int seed = 0; seed < SEEDS; seed++) {
       new Run(seed, new SessionLimits(false, 1, 4096), 0, 6_000).play(threads);
+      new Run(seed, new SessionLimits(false, 1, 4096), 0, 1).play(threads);
     }
   }
 
@@ -55,7 +56,7 @@ class BlockedSendersTest {
     List<Bytes> special = List.of(KeyedCommand.of("k", Bytes.EMPTY), Bytes.utf8("L"));
     return CompletableFuture.supplyAsync(
             () -> new SplittableRandom(seed)
-                .ints((long) SEEDS * COMMANDS, 0, 6)
+                .ints(2L * SEEDS * COMMANDS, 0, 6)
                 .mapToObj(kind -> new RetriedCommand(
                     kind < 2 ? special.get(kind) : Bytes.EMPTY, new RetryState()))
                 .toList(),
@@ -131,7 +132,8 @@ class BlockedSendersTest {
       boolean mayPass = earlier.hasKey()
           && !later.hasKey()
           && Math.min(later.sentAt / MILLI, keysAt + 5) - 3_000 >= keysOffAt;
-      return later.sender.equals(earlier.sender) && later.arrival > earlier.arrival && !mayPass;
+      boolean isOrdered = roomAt == 0 || later.sender.equals(earlier.sender);
+      return isOrdered && later.arrival > earlier.arrival && !mayPass;
     }
 
     private void within(int longest, Runnable action) {

@@ -86,7 +86,12 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
   }
 
   private Call addOnOtherThread(String name) {
-    return CompletableFuture.supplyAsync(() -> add(name), task -> new Thread(task).start())
+    return addOnOtherThread(name, 10_000);
+  }
+
+  private Call addOnOtherThread(String name, long timeoutMillis) {
+    return CompletableFuture.supplyAsync(
+            () -> add(name, timeoutMillis), task -> new Thread(task).start())
         .join();
   }
 
@@ -201,19 +206,42 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
   }
 
   @Test
-  @DisplayName("a command waits for the keys for half of its own timeout, and only in their thread")
+  @DisplayName("a command waits for the keys for half of its timeout, and takes earlier ones along")
   void halfOfTheTimeout() {
     Call keyed = add("keyed");
     pausesAfter(keyed, KEYS_OFF);
     add("x");
+    addOnOtherThread("other");
     add("hasty", 21);
     add("y");
-    end(addOnOtherThread("other"));
     pass(10);
     pausesAfter(keyed, KEYS_OFF);
-    expect("keyed", "other", "keyed");
+    expect("keyed", "keyed");
     pass(1);
-    expect("x", "hasty-1");
+    expect("x", "other-1", "hasty-1");
+  }
+
+  @Test
+  @DisplayName("the short timeout of another thread takes no command past a key of its own thread")
+  void timeoutOfOtherThread() {
+    pausesAfter(add("keyed"), KEYS_OFF);
+    add("x");
+    addOnOtherThread("hasty", 10);
+    pass(5);
+    expect("keyed", "hasty");
+  }
+
+  @Test
+  @DisplayName("commands that lacked the keys in their places go again together")
+  void refusedInPlace() {
+    session.onOpened(IdempotencyKeyField.withKeysOn(OPENED), 1);
+    List<Call> calls = List.of(add("keyed 1"), add("keyed 2"), add("keyed 3"));
+    calls.forEach(call -> call.command.retries.onLost());
+    calls.forEach(call -> pausesAfter(call, KEYS_OFF));
+    sent.clear();
+    pass(10);
+    succeed(calls.get(0));
+    expect("keyed 1", "keyed 2", "keyed 3-1");
   }
 
   @Test
@@ -249,15 +277,16 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
   }
 
   @Test
-  @DisplayName("a lost connection does not make other threads wait for the keys")
+  @DisplayName("a lost connection does not prolong the wait behind a key")
   void lostConnectionWithoutKeys() {
     Call first = add("keyed 1");
     add("keyed 2");
     add("x");
-    Call other = addOnOtherThread("other");
+    Call other = addOnOtherThread("other", 10);
     expect("keyed 1");
     first.command.retries.onLost();
     pausesAfter(first, KEYS_OFF);
+    pass(5);
     expect("other");
     succeed(other);
     pass(10);
@@ -359,6 +388,27 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
 
     List.of("x", "y", "z").forEach(this::add); // The latency is too old to judge new commands.
     expect("x-1", "y-1", "z-1");
+  }
+
+  @Test
+  @DisplayName("the shedding ends when a new command succeeds quickly")
+  void endOfShedding() {
+    Call first = add("first");
+    server = "b";
+    Call missed = add("missed");
+    pass(10_000);
+    List.of(missed, first).forEach(this::end);
+    for (int i = 0; i < 2; i++) {
+      Call quick = add("quick");
+      pass(300);
+      succeed(quick);
+    }
+    Call ahead = add("ahead");
+    server = "a";
+    add("queued", 1_000);
+    pass(600);
+    end(ahead);
+    expect("first", "quick", "quick", "ahead", "queued");
   }
 
   /** Lets a single command take this time, and then one of a full window 8 s. */

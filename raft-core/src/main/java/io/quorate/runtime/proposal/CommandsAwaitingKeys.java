@@ -4,15 +4,13 @@ package io.quorate.runtime.proposal;
 import io.quorate.client.KeyPatience;
 import io.quorate.core.RaftCore;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 
 /**
  * The commands of this server's callers that wait until the idempotency keys are on, and the later
- * commands of the same threads. They have no place in the {@link OrderedCommandQueue} yet, so they
- * delay no other thread.
+ * commands, which wait behind them for their {@link KeyPatience}. None of them has a place in the
+ * {@link OrderedCommandQueue} yet.
  */
 final class CommandsAwaitingKeys<C, R> {
   private final KeyPatience patience = new KeyPatience();
@@ -20,8 +18,8 @@ final class CommandsAwaitingKeys<C, R> {
   /** The commands in the order of their arrival. */
   private List<PendingProposal<C, R>> waiting = new ArrayList<>();
 
-  /** For each thread with a waiting command, whether one of them has no key. */
-  private final Map<Thread, Boolean> threads = new HashMap<>();
+  /** A command without a key waits. */
+  private boolean hasPlain;
 
   private long checkAt = Long.MIN_VALUE;
 
@@ -31,10 +29,8 @@ final class CommandsAwaitingKeys<C, R> {
 
   /** Keeps a new command if it must wait, and returns whether it has done so. */
   boolean keeps(PendingProposal<C, R> command, long now) {
-    Boolean hasPlain = threads.isEmpty() ? null : threads.get(command.thread);
     boolean mustWait = command.lacksKeys()
-        || (hasPlain != null
-            && (hasPlain || command.hasKey() || !patience.isOver(now) || areKeysOn()));
+        || (!isEmpty() && (hasPlain || command.hasKey() || !patience.isOver(now) || areKeysOn()));
     if (mustWait) {
       add(command);
     }
@@ -48,7 +44,7 @@ final class CommandsAwaitingKeys<C, R> {
 
   private void add(PendingProposal<C, R> command) {
     waiting.add(command);
-    threads.merge(command.thread, !command.hasKey(), Boolean::logicalOr);
+    hasPlain |= !command.hasKey();
   }
 
   /** Passes on the commands that need not wait any more, in their order. */
@@ -65,17 +61,19 @@ final class CommandsAwaitingKeys<C, R> {
       patience.begin(now);
     }
     List<PendingProposal<C, R>> all = takeAll();
-    Map<Thread, Integer> lastImpatient = new HashMap<>();
+    KeyPatience.Scan scan = new KeyPatience.Scan();
     for (int i = 0; i < all.size(); i++) {
-      if (!all.get(i).hasKey() && patience.isOverFor(all.get(i).deadline, now)) {
-        lastImpatient.put(all.get(i).thread, i);
+      long rest = all.get(i).deadline - now;
+      if (!all.get(i).hasKey() && (patience.isOver(now) || patience.hasLasted(rest, now))) {
+        scan.onImpatient(all.get(i).thread, i);
       }
     }
     for (int i = 0; i < all.size(); i++) {
       PendingProposal<C, R> command = all.get(i);
-      if (command.hasKey()
-          || (threads.containsKey(command.thread)
-              && i > lastImpatient.getOrDefault(command.thread, -1))) {
+      if (command.hasKey()) {
+        scan.onKey(command.thread);
+        add(command);
+      } else if (scan.holds(command.thread, i)) {
         add(command);
       } else {
         line.accept(command);
@@ -87,7 +85,7 @@ final class CommandsAwaitingKeys<C, R> {
   List<PendingProposal<C, R>> takeAll() {
     List<PendingProposal<C, R>> all = waiting;
     waiting = new ArrayList<>();
-    threads.clear();
+    hasPlain = false;
     all.removeIf(PendingProposal::isOver);
     return all;
   }

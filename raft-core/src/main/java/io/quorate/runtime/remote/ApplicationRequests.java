@@ -175,7 +175,12 @@ final class ApplicationRequests<C, R> {
   private @Nullable ClientResponse check(ClientRequest request, Bytes payload) {
     String keysOff = checkKey(request, payload);
     if (keysOff != null) {
-      return ReasonField.refusal(Outcome.TRY_AGAIN, FailureReason.KEYS_OFF, keysOff);
+      // The reason lets later commands pass, although an election or a replay may bring the keys.
+      return served.core().hasReachedTerm()
+          ? ReasonField.refusal(Outcome.TRY_AGAIN, FailureReason.KEYS_OFF, keysOff)
+          : ClientResponse.of(
+              Outcome.TRY_AGAIN,
+              served.api().id() + " has not caught up with a leader, and there " + keysOff);
     }
     String tooLarge = served.admission().whyTooLarge(payload.size() - SessionCommand.HEADER_BYTES);
     return tooLarge == null

@@ -98,9 +98,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <h2>Order</h2>
  *
- * If one thread proposes commands without waiting, those that succeed take effect in that order. So
- * a command that is retried delays the later ones of this client. One that fails leaves a gap, and
- * one with an unknown outcome may take effect after later ones.
+ * If each call returns before the next begins, as in a thread, a coroutine or under a lock, the
+ * commands that succeed take effect in that order. So a command that is retried delays the later
+ * ones of this client. One that fails leaves a gap, and one with an unknown outcome may take effect
+ * after later ones. Other threads pass a large command that waits for room. While the idempotency
+ * keys are off, a command without a key passes those with keys after about three seconds, or a
+ * third to a half of its timeout.
  *
  * <h2>Futures</h2>
  *

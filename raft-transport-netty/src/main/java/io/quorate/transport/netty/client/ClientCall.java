@@ -200,7 +200,7 @@ public abstract class ClientCall<T> {
   }
 
   /** Fails the call for this reason. */
-  final void giveUp(String reason) {
+  void giveUp(String reason) {
     future.completeExceptionally(
         isWrite() ? retries.failureOfWrite(reason) : new UnavailableException(reason));
   }

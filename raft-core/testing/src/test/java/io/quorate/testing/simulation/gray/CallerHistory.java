@@ -10,18 +10,13 @@ import org.jspecify.annotations.Nullable;
  * the run, and calls are in the order in which they were made.
  *
  * @param begin time at which the event began
- * @param startedAt time of the last start of the caller's server
  * @param recoveredAt time from which the event must have left no trace
  * @param veteran calls of the caller that went through the event
  * @param newcomer calls of the caller that began afterwards
  */
 record CallerHistory(
-    CallerPlan plan,
-    long begin,
-    long startedAt,
-    long recoveredAt,
-    List<Call> veteran,
-    List<Call> newcomer) {
+    CallerPlan plan, long begin, long recoveredAt, List<Call> veteran, List<Call> newcomer) {
+
   /**
    * A command that has ended.
    *

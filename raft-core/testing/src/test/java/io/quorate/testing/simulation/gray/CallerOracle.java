@@ -16,7 +16,8 @@ enum CallerOracle {
   /** Calls that follow each other take effect in that order. */
   IN_ORDER;
 
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
+  /** Longest wait of a plain command behind those whose keys are off. */
+  static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   Verdict judge(CallerHistory run) {
     return switch (this) {
@@ -72,16 +73,12 @@ enum CallerOracle {
   /** Returns the earliest time at which a plain command may pass one that waits for the keys. */
   private static long patienceEnd(CallerHistory run) {
     Event event = run.plan().event();
-    if (event == Event.CUT || event == Event.STALL) {
+    if (event != Event.FIRST_START && event != Event.LATE_MEMBER) {
       return Long.MAX_VALUE;
     }
-    long firstWait = run.veteran().stream()
-        .filter(call -> call.hasKey() && call.end() > run.startedAt())
-        .mapToLong(Call::at)
-        .min()
-        .orElse(0);
-    return Math.max(firstWait, run.startedAt())
-        + Math.min(PATIENCE_NANOS, run.plan().profile().timeout().toNanos() / 3);
+    long firstWait =
+        run.veteran().stream().filter(Call::hasKey).mapToLong(Call::at).min().orElse(0);
+    return firstWait + Math.min(PATIENCE_NANOS, run.plan().profile().timeout().toNanos() / 3);
   }
 
   private static Verdict inOrder(List<Call> calls, long patienceEnd) {

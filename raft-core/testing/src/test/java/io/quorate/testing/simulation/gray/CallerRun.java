@@ -57,16 +57,13 @@ final class CallerRun implements SimulatedNetwork.Observer {
       cluster.runFor(plan.duration().toNanos());
       cluster.heal();
       timeline.add(now(), "*** the event ends");
-      boolean isRestart = plan.event() == Event.RESTART || plan.event() == Event.RESTART_OF_ALL;
-      long startedAt = isRestart ? now() : 0;
       awaitHealth();
       cluster.runFor(scale + TimeUnit.SECONDS.toNanos(1));
       long recoveredAt = now();
       timeline.add(recoveredAt, "*** the new caller begins");
       newcomer.proceed();
       runJobs(veteran);
-      return new CallerHistory(
-          plan, begin, startedAt, recoveredAt, veteran.finish(), newcomer.finish());
+      return new CallerHistory(plan, begin, recoveredAt, veteran.finish(), newcomer.finish());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

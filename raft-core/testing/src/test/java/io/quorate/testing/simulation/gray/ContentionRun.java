@@ -25,8 +25,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * Plays a {@link ContentionPlan}. The order of commands belongs to threads, so some commands come
- * from a real second thread. It runs only while the simulation waits for it.
+ * Plays a {@link ContentionPlan}. A command that waits for room holds back its thread, so some
+ * commands come from a real second thread. It runs only while the simulation waits for it.
  */
 final class ContentionRun implements SimulatedNetwork.Observer {
   static final int OVERLOAD = 3;

@@ -70,7 +70,7 @@ class ContentionTest {
   }
 
   @Test
-  @DisplayName("a command that waits for the keys holds back no other thread of its node")
+  @DisplayName("a command that waits for the keys delays other threads only at first")
   void keysOff() {
     Contention real = play(Cause.KEYS_OFF, Entrance.FOLLOWER, 2, 5, null);
 

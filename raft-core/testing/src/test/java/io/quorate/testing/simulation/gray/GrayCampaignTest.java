@@ -29,6 +29,19 @@ class GrayCampaignTest {
   }
 
   @Test
+  @DisplayName("varied callers lose nothing on healthy servers, recover, and keep their order")
+  void callers() {
+    assumeTrue(System.getProperty("gray") == null);
+
+    GrayCampaign campaign =
+        GrayMain.run(System.out::println, Campaigns.size("1..25", "1..1000"), "--callers");
+
+    assertThat(campaign.failures()).isEmpty();
+    assertThat(CallerOracle.values())
+        .allMatch(oracle -> campaign.count(oracle, Verdict.Result.HELD) >= 10);
+  }
+
+  @Test
   @DisplayName("no bystander is harmed, and each overload ends with its load")
   void contention() {
     assumeTrue(System.getProperty("gray") == null);
