@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -66,6 +67,58 @@ class LeaderServiceTest {
       assertThat(fences).hasSize(2).isSorted().doesNotHaveDuplicates();
     }
     assertThat(running).as("services after the end of the cluster").isEmpty();
+  }
+
+  @Test
+  @DisplayName(
+      "the service runs on while a bulk load delays all answers for many election timeouts")
+  void outlastsBulkLoad() {
+    try (TestCluster<String, Integer, Words> cluster = start(3)) {
+      NodeId leader = startServices(cluster);
+      cluster.servers().forEach(to -> cluster.network().throttle(leader, to, 100_000));
+      var large = cluster.node(leader).propose("x".repeat(800_000), Duration.ofMinutes(1));
+      cluster.advance(Duration.ofMillis(100));
+      var needsAnswers = cluster.node(leader).read(() -> true);
+
+      cluster.advance(Duration.ofSeconds(6));
+      assertThat(needsAnswers).isNotDone();
+      assertThat(running).containsOnlyKeys(leader);
+      cluster.await(large);
+      assertThat(fences).hasSize(1);
+    }
+  }
+
+  @Test
+  @DisplayName("a service that outlasts its term behind a congested link is fenced, and then ends")
+  void isFencedBehindCongestedLink() {
+    try (TestCluster<String, Integer, Words> cluster = start(3)) {
+      NodeId old = startServices(cluster);
+      List<NodeId> followers =
+          cluster.servers().stream().filter(id -> !id.equals(old)).toList();
+      followers.forEach(from -> cluster.network().throttle(from, old, 8000));
+      for (int i = 0; i < 100 && running.size() < 2; i++) {
+        for (NodeId follower : followers) {
+          var unused = cluster.node(follower).propose("x".repeat(8000));
+        }
+        cluster.advance(Duration.ofMillis(200));
+      }
+      assertThat(running).hasSize(2);
+
+      var stale = Objects.requireNonNull(running.get(old)).propose("stale");
+      cluster.runUntil(() -> stale.isDone() && !running.containsKey(old));
+      assertThat(stale).isCompletedExceptionally();
+      cluster.heal();
+      cluster.settle();
+      assertThat(cluster.stateMachine(old).terms).doesNotContainKey("stale");
+      assertThat(fences).isSorted().doesNotHaveDuplicates();
+    }
+  }
+
+  private NodeId startServices(TestCluster<String, Integer, Words> cluster) {
+    cluster.network().queueExtensions();
+    cluster.servers().forEach(id -> register(cluster, id));
+    cluster.runUntil(() -> !running.isEmpty());
+    return cluster.leader();
   }
 
   @Test
