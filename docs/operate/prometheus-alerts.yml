@@ -161,15 +161,12 @@ groups:
 
   - name: quorate-servers
     rules:
-      # These two series renew themselves, so a job is remembered through an outage of any length.
+      # This series renews itself, so a job is remembered through an outage of any length.
       # When you remove a cluster for good, put its job in place of "a-retired-job" for a day.
       - record: job:quorate:seen
         expr: group by (job) (raft_live or last_over_time(job:quorate:seen{job!~"a-retired-job"}[1d]))
-      - record: job:quorate_scraped:seen
-        expr: group by (job) (up == 1 or last_over_time(job:quorate_scraped:seen[1d]))
-      # A job that has never answered may be a cluster. Only one that has answered without Quorate's meters is left out.
       - alert: QuorateServerDown
-        expr: up == 0 unless on (job) (job:quorate_scraped:seen unless on (job) job:quorate:seen)
+        expr: up == 0 and on (job) job:quorate:seen
         for: 5m
         labels: {severity: critical}
         annotations: {summary: "{{ $labels.job }}, {{ $labels.instance }}: Prometheus cannot scrape the server"}

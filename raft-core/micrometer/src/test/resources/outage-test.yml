@@ -2,7 +2,7 @@
 rule_files: [../../../../../docs/operate/prometheus-alerts.yml]
 evaluation_interval: 1h
 tests:
-  - name: an outage fires until it ends, also if the job has never answered
+  - name: an outage fires until it ends, but only for a job that has shown Quorate's meters
     interval: 1h
     input_series:
       - {series: 'up{job="down"}', values: 1 0x72}
@@ -21,4 +21,3 @@ tests:
         exp_samples:
           - {labels: '{job="down", alertname="QuorateServerDown"}', value: 1}
           - {labels: '{job="gone", alertname="QuorateClusterGone"}', value: 1}
-          - {labels: '{job="never", alertname="QuorateServerDown"}', value: 1}

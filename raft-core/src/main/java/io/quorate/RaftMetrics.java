@@ -12,7 +12,8 @@ import java.time.Duration;
  *     the proposal to the result
  * @param failedCommands number of commands that the state machine has refused with an exception
  * @param refusedCommands number of commands that were never applied, because no leader has taken
- *     them in time or too many waited
+ *     them in time or too many waited. Each retry of a remote client counts, here and in
+ *     {@code unknownCommands}.
  * @param unknownCommands number of commands whose callers do not know whether they were applied
  * @param pendingBytes size of the commands and reads that have no outcome yet, up to
  *     {@link RaftConfig.Builder#maxPendingBytes} for this application and as much for remote

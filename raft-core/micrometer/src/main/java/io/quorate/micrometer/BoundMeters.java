@@ -155,7 +155,7 @@ final class BoundMeters {
   private void failures(String outcome, ToLongFunction<RaftMetrics> count) {
     counter(
         "raft.commands.failures",
-        "Commands without a result, by what is known about them",
+        "Commands without a result, including each retry of a remote client",
         Tags.of("outcome", outcome),
         count);
   }
