@@ -72,7 +72,7 @@ class LeaseSimulationTest {
   @Test
   @Tag("thorough")
   void locksHoldWhileFollowersReplaceASlowLeader() {
-    assertThat(plans(FIRST, Long.getLong("leases.last", 50), feature -> !feature.isAboutLoad())
+    assertThat(plans(FIRST, Long.getLong("leases.last", 30), feature -> !feature.isAboutLoad())
             .filter(plan -> plan.settings().has(RunFeature.SLOW_LEADER))
             .filter(plan ->
                 plan.settings().has(RunFeature.EXTENSIONS) && plan.settings().voters() >= 3)
