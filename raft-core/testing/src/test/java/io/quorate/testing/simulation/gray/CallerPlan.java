@@ -25,7 +25,7 @@ record CallerPlan(
     FIRST_START,
     /** The third server joins a new cluster late, so the idempotency keys are off until then. */
     LATE_MEMBER,
-    /** The caller's server is down. */
+    /** The caller's server is down, and then needs half as long for its replay. */
     RESTART,
     RESTART_OF_ALL,
     /** A client loses its connection, or a node its links. */

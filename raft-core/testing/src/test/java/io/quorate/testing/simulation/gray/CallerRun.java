@@ -55,7 +55,11 @@ final class CallerRun implements SimulatedNetwork.Observer {
       timeline.add(begin, "*** the event begins");
       disturb(veteran, begin + plan.duration().toNanos());
       cluster.runFor(plan.duration().toNanos());
+      List<NodeId> down =
+          cluster.voters().stream().filter(id -> !cluster.server(id).answers()).toList();
       cluster.heal();
+      // A restarted server takes calls while its replay has not reached the entry of the keys.
+      plant(Kind.HUNG_MACHINE, down, now() + plan.duration().toNanos() / 2);
       timeline.add(now(), "*** the event ends");
       awaitHealth();
       cluster.runFor(scale + TimeUnit.SECONDS.toNanos(1));

@@ -41,7 +41,7 @@ class CallersTest {
   @DisplayName("a distant client stops shedding after a short cut")
   void shortCut() {
     Pace jobs = new Pace(true, ofMillis(1), Duration.ZERO);
-    CallerHistory run = play(Entrance.CLIENT_OF_LEADER, distant(500, 0, 1), jobs, Event.CUT, 750);
+    CallerHistory run = play(Entrance.CLIENT_OF_LEADER, distant(500, 0, 1), jobs, Event.CUT, 1_400);
 
     assertThat(run.veteran()).anyMatch(call -> !call.hasSucceeded());
   }
@@ -49,9 +49,9 @@ class CallersTest {
   @ParameterizedTest
   @CsvSource({
     "FOLLOWER, LATE_MEMBER, 10000",
-    "FOLLOWER, RESTART_OF_ALL, 10000",
+    "FOLLOWER, RESTART, 10000",
     "CLIENT_OF_LEADER, FIRST_START, 10000",
-    "CLIENT_OF_LEADER, RESTART_OF_ALL, 2000"
+    "CLIENT_OF_LEADER, RESTART_OF_ALL, 1500"
   })
   @DisplayName("a sender that changes threads keeps its order at a start")
   void changingThreads(Entrance entrance, Event event, int timeoutMillis) {
@@ -60,7 +60,7 @@ class CallersTest {
         distant(timeoutMillis, 50, 4),
         new Pace(false, ofMillis(150), Duration.ZERO),
         event,
-        500);
+        2_000);
   }
 
   @Test
