@@ -12,6 +12,7 @@ import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.ForcedConfigurationCandidate;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
+import io.quorate.model.EntryId;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.testing.invariant.InvariantViolation;
@@ -60,6 +61,12 @@ final class ForceDrill<C, R, S extends StateMachine<C, R>> {
       return cluster;
     }
     world.clients().run().tally().outcome("drill: forced configuration");
+    NodeId first = survivors.get(0);
+    requireRefused(
+        first,
+        world.group().oracle().stateOf(first).disk().last(),
+        survivors,
+        "beside a working leader");
     for (int i = 0; i < COMMANDS; i++) {
       CompletableFuture<?> unused = world.clients().propose(cluster.leader(), i);
     }
@@ -151,14 +158,28 @@ final class ForceDrill<C, R, S extends StateMachine<C, R>> {
         best = offer;
       }
     }
+    requireRefused(requireNonNull(chosen), EntryId.NONE, survivors, "for another log than its own");
     ClientResponse response = ask(
-        requireNonNull(chosen),
+        chosen,
         new ClientRequest.ForceConfiguration(
             chosen, requireNonNull(best).last(), survivors, List.of()));
     // The outcome is unknown if the election takes longer than the request.
     return response.outcome() == Outcome.DONE || response.outcome() == Outcome.UNKNOWN
         ? null
         : response.content().toUtf8();
+  }
+
+  /** Lets the operator of some runs make a mistake that could lose committed entries. */
+  private void requireRefused(NodeId server, EntryId last, List<NodeId> voters, String mistake) {
+    if (world.settings().has(RunFeature.REVERSALS)) {
+      Outcome outcome = ask(
+              server, new ClientRequest.ForceConfiguration(server, last, voters, List.of()))
+          .outcome();
+      if (outcome == Outcome.DONE || outcome == Outcome.UNKNOWN) {
+        throw new InvariantViolation(
+            Property.ONE_CHANGE, server + " has forced a configuration " + mistake);
+      }
+    }
   }
 
   private ClientResponse ask(NodeId server, ClientRequest.Action action) {

@@ -61,7 +61,14 @@ final class JointDrill<C, R, S extends StateMachine<C, R>> {
       undo = undo.promote(voter);
     }
 
+    if (demoted.size() > 1) {
+      requireRefused(
+          MembershipChange.NONE.demote(demoted.get(0)).demote(demoted.get(1)).simple());
+    }
+    requireRefused(MembershipChange.NONE.leaveJoint());
     change(enter, ClusterConfiguration::isJoint);
+    requireRefused(undo);
+    requireRefused(MembershipChange.NONE.leaveJoint().ifConfigurationIs(before));
     NodeId leader = cluster.leader().node().id();
     long small = ThrottledLink.HEADER_BYTES + Action.LoseLarge.BELOW_ANY_COMMAND;
     voters.forEach(voter -> world.network().loseAbove(leader, voter, small));
@@ -73,6 +80,14 @@ final class JointDrill<C, R, S extends StateMachine<C, R>> {
     cluster.awaitAgreement();
     change(undo, now -> now.voters().containsAll(voters));
     cluster.awaitAgreement();
+  }
+
+  private void requireRefused(MembershipChange change) {
+    CompletableFuture<?> result = cluster.leader().node().changeUnchecked(none -> change);
+    world.runUntil(result::isDone, TIMEOUTS_TO_CHANGE * timeout);
+    if (!result.isCompletedExceptionally()) {
+      throw new InvariantViolation(Property.ONE_CHANGE, change + " was not refused");
+    }
   }
 
   private void callAndMend(List<Incarnation<C, R, S>> members, long timeouts) {
