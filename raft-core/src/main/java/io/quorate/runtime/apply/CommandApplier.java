@@ -11,6 +11,7 @@ import io.quorate.OverloadedException;
 import io.quorate.RaftException;
 import io.quorate.StateMachine;
 import io.quorate.StatePosition;
+import io.quorate.core.api.StopReason.Remedy;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;
@@ -388,8 +389,10 @@ final class CommandApplier<C, R> {
 
   private NodeFailure brokenAt(LogEntry entry, Throwable cause) {
     String what = "the state machine failed at index " + entry.index();
+    String hint =
+        " (if this happens after each start, the command is the cause: see Recovery.skip)";
     return entry.index() <= foundIndex
-        ? NodeFailure.ofSuspectCommand(what, cause)
+        ? new NodeFailure(what + hint, Remedy.RESTART_OR_SKIP, cause)
         : new NodeFailure(what, cause);
   }
 

@@ -3,6 +3,7 @@ package io.quorate.runtime.durable;
 
 import io.quorate.DurableStateMachine;
 import io.quorate.StatePosition;
+import io.quorate.core.api.StopReason.Remedy;
 import io.quorate.model.LogEntry;
 import io.quorate.runtime.context.FailedBatch;
 import io.quorate.runtime.worker.NodeFailure;
@@ -113,8 +114,11 @@ public final class StateBatch {
           cause);
     }
     String what = "the state machine failed to end its batch at index " + last;
+    // A full disk also fails at the same entry after each start. Only the exception tells.
+    String hint = " (if the database is full or down, repair it and skip nothing;"
+        + " if it refuses this command, see Recovery.skip)";
     return endsWithCommand && failed.contains(last)
-        ? NodeFailure.ofSuspectCommand(what, cause)
+        ? new NodeFailure(what + hint, Remedy.RESTART_OR_SKIP, cause)
         : new NodeFailure(what, cause);
   }
 

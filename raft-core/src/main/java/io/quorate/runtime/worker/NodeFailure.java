@@ -28,14 +28,6 @@ public final class NodeFailure extends Exception {
     this.remedy = remedy;
   }
 
-  /** Returns the failure at a command that may have stopped this server before its start too. */
-  public static NodeFailure ofSuspectCommand(String what, Throwable cause) {
-    return new NodeFailure(
-        what + " (if this happens after each start, the command is the cause: see Recovery.skip)",
-        Remedy.RESTART_OR_SKIP,
-        cause);
-  }
-
   /** Returns why a node stops after this failure of a worker. */
   public static StopReason reasonOf(Throwable failure) {
     return failure instanceof NodeFailure known

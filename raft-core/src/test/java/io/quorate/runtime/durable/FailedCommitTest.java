@@ -116,4 +116,25 @@ class FailedCommitTest {
         .containsExactly("a", "b", "end 4", "!", "end 5", "c", "end 6", "end 7", "d", "e", "end 9");
     assertThat(server.storage.facts(GroupId.FIRST)).isEqualTo(unknown);
   }
+
+  @Test
+  @DisplayName("a disk that is still full at the next start is no reason to skip a command")
+  void fullDisk() throws IOException {
+    server.start(journal);
+    journal.onCall = call -> {
+      if (call.startsWith("end") && journal.calls.contains("a")) {
+        throw new IllegalStateException("No space left on device");
+      }
+    };
+    server.propose("a", "b");
+    restart();
+    assertThat(server.node.status().stopReason())
+        .contains("at index 3", "No space left", "skip nothing")
+        .doesNotContain("the command is the cause");
+
+    journal.onCall = call -> {};
+    restart();
+    assertThat(journal.committed).isEqualTo("ab");
+    assertThat(server.storage.facts(GroupId.FIRST)).isEqualTo(Bytes.EMPTY);
+  }
 }
