@@ -327,8 +327,9 @@ public final class TestCluster<C, R, S extends StateMachine<C, R>> implements Au
    *
    * <p>The replay calls your supplier or opener, and repeats the side effects of {@code apply}. Its
    * last run waits for the next second of the wall clock, so it misses a clock that is coarser or
-   * only compared with a deadline. It tries snapshots at up to 200 commands, or 8 for a state on
-   * disk. If the log is compacted, it checks only the present state.
+   * only compared with a deadline. In a loop or a parameterized test, that run is left out once it
+   * has passed five times for a class of state machine. It tries snapshots at up to 200 commands,
+   * or 8 for a state on disk. If the log is compacted, it checks only the present state.
    *
    * @return what could not be compared and why, such as a field that differs although the digests
    *     are equal. Each line is also logged as a warning. The texts are for people, and can change.

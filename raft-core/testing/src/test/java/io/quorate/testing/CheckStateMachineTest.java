@@ -24,8 +24,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -191,6 +193,61 @@ class CheckStateMachineTest {
       assertThatThrownBy(() -> cluster.propose(-1L)).isInstanceOf(CommandFailedException.class);
       assertThat(cluster.checkStateMachine()).isEmpty();
     }
+  }
+
+  /** A sum that stages its writes. A failed command leaves them, and the next one drops them. */
+  private static final class StagedSum implements StateMachine<Long, Long> {
+    private final List<Long> staged = new ArrayList<>();
+    private long sum;
+
+    @Override
+    public Long apply(Entry<Long> entry) {
+      staged.clear();
+      staged.add(entry.command());
+      if (entry.command() < 0) {
+        throw new IllegalArgumentException("negative");
+      }
+      sum += staged.remove(0);
+      return sum;
+    }
+
+    @Override
+    public Capture snapshot() {
+      long copy = sum;
+      return out -> new DataOutputStream(out).writeLong(copy);
+    }
+
+    @Override
+    public void restore(InputStream in) throws IOException {
+      sum = new DataInputStream(in).readLong();
+    }
+  }
+
+  @Test
+  void blamesNoFailedCommandForAScratchField() {
+    try (var cluster = TestCluster.start(3, 42, StagedSum::new, Codec.int64())) {
+      assertThatThrownBy(() -> cluster.propose(-1L)).isInstanceOf(CommandFailedException.class);
+      assertThatThrownBy(() -> cluster.propose(-2L)).isInstanceOf(CommandFailedException.class);
+      cluster.propose(1L);
+      assertThat(cluster.checkStateMachine()).isEmpty();
+    }
+  }
+
+  @Test
+  @Tag("thorough")
+  void aLoopStopsWaitingForTheNextSecondButAnotherCallStillWaits() {
+    List<Integer> replicas = new ArrayList<>();
+    for (int round = 0; round < 6; round++) {
+      AtomicInteger created = new AtomicInteger();
+      check(() -> {
+        created.incrementAndGet();
+        return new Jobs(Bug.NONE);
+      });
+      replicas.add(created.get());
+    }
+    assertThat(replicas.subList(0, 5)).containsOnly(replicas.get(5) + 2);
+    assertThatThrownBy(() -> check(() -> new Jobs(Bug.CLOCK_IN_SECONDS)))
+        .hasMessageFindingMatch(Bug.CLOCK_IN_SECONDS.message);
   }
 
   @Test

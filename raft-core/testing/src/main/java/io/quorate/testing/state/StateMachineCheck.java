@@ -130,29 +130,46 @@ public final class StateMachineCheck<C, R> {
         for (; next < applied.size() && applied.get(next).index() < entry.index(); next++) {
           applyToTwin(applied.get(next), trying.apply(applied.get(next)), restarted);
         }
-        states.requireEqual(
-            restarted.machine,
-            trying.machine,
+        requireEqualExceptScratch(
+            restarted,
+            trying,
+            Specimen.before(entry),
             "two replicas differ before " + nameOf(entry),
             DETERMINISM);
         if (!trying.refuses(entry)) {
           return;
         }
         restarted.leaveOut(entry);
-        states.requireEqual(
-            restarted.machine,
-            trying.machine,
+        requireEqualExceptScratch(
+            restarted,
+            trying,
+            Specimen.after(entry),
             nameOf(entry) + " changes the state before it throws",
             "apply may throw only before it changes the state, because a restarted server leaves the command out.");
       }
     }
   }
 
+  /** A failed command may leave anything in a field that neither snapshot nor digest contains. */
+  private void requireEqualExceptScratch(
+      Specimen<C, R> one,
+      Specimen<C, R> other,
+      StatePosition position,
+      String problem,
+      String advice)
+      throws IOException {
+    if (states.differingField(one.machine, other.machine).isPresent()
+        && one.machine.digest() == other.machine.digest()) {
+      byte[] snapshot = snapshotOf(one.machine, position);
+      if (snapshot != null && Arrays.equals(snapshot, snapshotOf(other.machine, position))) {
+        return;
+      }
+    }
+    states.requireEqual(one.machine, other.machine, problem, advice);
+  }
+
   /** Applies the commands to two state machines in different seconds of the wall clock. */
   public void replayInNextSecond(List<Entry<C>> entries) throws Exception {
-    if (entries.isEmpty()) {
-      return;
-    }
     try (Specimen<C, R> early = create();
         Specimen<C, R> late = create()) {
       states.calibrate(early.machine, late.machine);
