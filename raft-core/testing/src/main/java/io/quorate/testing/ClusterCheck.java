@@ -83,6 +83,9 @@ final class ClusterCheck<C, R, S extends StateMachine<C, R>> {
                     status.term(),
                     status.configuration().version()));
       }
+      if (canReplay && !commands.isEmpty()) {
+        replayInNextSecond(commands, machine);
+      }
       List<NodeId> running = servers.statuses().stream().map(RaftStatus::self).toList();
       for (NodeId id : status.configuration().members()) {
         if (running.contains(id)) {
@@ -90,9 +93,6 @@ final class ClusterCheck<C, R, S extends StateMachine<C, R>> {
         } else {
           check.note(id + " is down");
         }
-      }
-      if (canReplay && !commands.isEmpty()) {
-        replayInNextSecond(commands, machine);
       }
       return check.notes();
     } catch (Exception e) {

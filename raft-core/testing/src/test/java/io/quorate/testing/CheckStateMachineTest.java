@@ -162,6 +162,18 @@ class CheckStateMachineTest {
   }
 
   @Test
+  void reportsAClockAlikeIfASecondHasEndedBetweenTheServers() {
+    try (var cluster =
+        TestCluster.start(3, 42, () -> new Jobs(Bug.CLOCK_IN_SECONDS), Codec.int64())) {
+      cluster.propose(1L);
+      cluster.settle();
+      cluster.stateMachine(cluster.leader()).changedAt--;
+      assertThatThrownBy(cluster::checkStateMachine)
+          .hasMessageFindingMatch(Bug.CLOCK_IN_SECONDS.message);
+    }
+  }
+
+  @Test
   void passesCorrectStateMachines() {
     assertThat(check(() -> new Jobs(Bug.NONE))).isEmpty();
     assertThat(check(() -> new DigestedJobs(Bug.NONE))).isEmpty();
