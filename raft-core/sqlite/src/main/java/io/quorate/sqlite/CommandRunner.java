@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteLimits;
 
@@ -16,7 +17,7 @@ final class CommandRunner implements AutoCloseable {
   /** The limit for a row or a value, which the digest and the functions copy into the heap. */
   static final int MAX_ROW_BYTES = 64 << 20;
 
-  private static final int OLDEST_MINOR_VERSION = 46;
+  private static final int OLDEST_MINOR_VERSION = 49;
 
   private final ErrorLatch errors = new ErrorLatch();
   private final SQLiteConnection db;
@@ -68,6 +69,7 @@ final class CommandRunner implements AutoCloseable {
     Sqlite.execute(db, "PRAGMA foreign_keys = ON; PRAGMA cache_size = -32768");
     db.setLimit(SQLiteLimits.SQLITE_LIMIT_LENGTH, MAX_ROW_BYTES);
     db.setAutoCommit(false);
+    db.getConnectionConfig().setGetGeneratedKeys(false);
     functions = new EntryFunctions(db, errors);
     dates = new DateFunctions(db, errors);
     rows = new RowDigest(db, errors, digest != StateMachine.NO_DIGEST);
@@ -85,7 +87,7 @@ final class CommandRunner implements AutoCloseable {
   <R> R run(Entry<?> entry, SqliteStateMachine.Read<R> command) throws SQLException {
     errors.beginCommand();
     errors.orBreak(() -> begin(entry));
-    GuardedConnection guard = new GuardedConnection(db, statements, errors, schema::execute);
+    GuardedConnection guard = new GuardedConnection(db, statements, errors, this::execute);
     R result;
     try {
       try (guard) {
@@ -104,6 +106,17 @@ final class CommandRunner implements AutoCloseable {
     errors.orBreak(this::end);
     digest = rows.chainedTo(digest);
     return result;
+  }
+
+  /** Lets the driver look for generated keys only after an insert, because that search is slow. */
+  private @Nullable Object execute(SqlStatement sql, GuardedConnection.Call call)
+      throws SQLException {
+    db.getConnectionConfig().setGetGeneratedKeys(sql.canInsert());
+    try {
+      return schema.execute(sql, call);
+    } finally {
+      db.getConnectionConfig().setGetGeneratedKeys(false);
+    }
   }
 
   private void begin(Entry<?> entry) throws SQLException {

@@ -41,6 +41,7 @@ final class DateFunctions implements AutoCloseable {
   private final Set<String> indexed = new HashSet<>();
   private @Nullable Connection builtIn;
   private Instant time = Instant.EPOCH;
+  private @Nullable String formatted;
   private boolean hasReplacedNow;
 
   DateFunctions(Connection db, ErrorLatch errors) throws SQLException {
@@ -54,6 +55,7 @@ final class DateFunctions implements AutoCloseable {
   }
 
   void beginCommand(Instant time) {
+    formatted = time.equals(this.time) ? formatted : null;
     this.time = time;
     hasReplacedNow = false;
   }
@@ -79,7 +81,10 @@ final class DateFunctions implements AutoCloseable {
   }
 
   private String now() {
-    return FORMAT.format(time);
+    if (formatted == null) {
+      formatted = FORMAT.format(time);
+    }
+    return formatted;
   }
 
   private @Nullable Object call(String name, SqlFunction arguments) throws SQLException {

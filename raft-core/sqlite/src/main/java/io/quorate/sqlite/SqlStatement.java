@@ -68,6 +68,10 @@ record SqlStatement(String text, List<Token> tokens) {
     return true;
   }
 
+  boolean canInsert() {
+    return isAt(0, "INSERT") || isAt(0, "REPLACE") || isAt(0, "WITH");
+  }
+
   boolean mentions(String name) {
     for (int i = 0; i < size(); i++) {
       if (canBeName(i) && name(i).equals(name)) {

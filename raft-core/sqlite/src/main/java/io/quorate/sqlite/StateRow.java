@@ -17,8 +17,8 @@ record StateRow(StatePosition position, long digest) {
    */
   static final int FORMAT = 1;
 
-  /** Has the parameters position and digest. The comment keeps the driver from fetching the key. */
-  static final String SAVE = "/**/ REPLACE INTO quorate_state VALUES (0, " + FORMAT + ", ?, ?)";
+  /** Has the parameters position and digest. */
+  static final String SAVE = "REPLACE INTO quorate_state VALUES (0, " + FORMAT + ", ?, ?)";
 
   static boolean existsIn(Connection db) throws SQLException {
     return Sqlite.hasTable(db, "quorate_state");

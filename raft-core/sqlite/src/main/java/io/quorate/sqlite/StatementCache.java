@@ -55,7 +55,9 @@ final class StatementCache {
       return;
     }
     used.statement().clearParameters();
-    used.statement().getGeneratedKeys().close();
+    if (used.sql().canInsert()) {
+      used.statement().getGeneratedKeys().close();
+    }
     if (idle.size() > MAX_STATEMENTS) {
       Prepared oldest = idle.values().iterator().next();
       idle.remove(oldest.key());

@@ -3,6 +3,7 @@ package io.quorate.sqlite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.Entry;
 import io.quorate.StateMachine;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -23,6 +24,7 @@ class DeterminismTest extends WithDatabase {
     restart();
     assertThat(db.run("INSERT INTO t DEFAULT VALUES", "SELECT * FROM t"))
         .isEqualTo("2001-02-03 04:05:06|2001-02-03|04:05:06|981173106|04:05:06.789");
+    assertThat(db.apply(new Entry<>(9, 1, "SELECT CURRENT_DATE"))).isEqualTo("1970-01-01");
   }
 
   @Test

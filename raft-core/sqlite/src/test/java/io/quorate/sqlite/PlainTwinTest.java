@@ -32,7 +32,10 @@ class PlainTwinTest {
       "CREATE TABLE IF NOT EXISTS c (id INTEGER PRIMARY KEY, a REFERENCES p (a) ON DELETE CASCADE, b)",
       "CREATE TABLE IF NOT EXISTS w (a PRIMARY KEY, b NOT NULL) WITHOUT ROWID");
 
-  /** In these, @ is a table and # a digit. */
+  /**
+   * In these, @ is a table and # a digit. The plus in +a fixes the order of an update, and so its
+   * first violation: SQLite follows an index only in a table without triggers.
+   */
   private static final List<String> ROWS = List.of(
       "INSERT INTO @ (a, b) VALUES (#, #)",
       "INSERT OR IGNORE INTO p (a, b) VALUES (#, #), (#, #)",
@@ -40,7 +43,7 @@ class PlainTwinTest {
       "REPLACE INTO @ (a, b) VALUES (#, # / 2.0) RETURNING *",
       "INSERT INTO p (a, b) VALUES (1#, #)\nSELECT last_insert_rowid(), changes()",
       "INSERT INTO w (a, b) VALUES (#, date(245000#)) ON CONFLICT DO UPDATE SET b = b + 1",
-      "UPDATE @ SET b = b + # WHERE a > #",
+      "UPDATE @ SET b = b + # WHERE +a > #",
       "UPDATE @ SET a = # WHERE a = #",
       "DELETE FROM @ WHERE b > #",
       "SELECT * FROM @ ORDER BY 1");
@@ -137,6 +140,9 @@ class PlainTwinTest {
       return e.getResultCode().name().contains("CONSTRAINT")
           ? "violated " + e.getResultCode().name()
           : "failed";
+    } finally {
+      // A connection's statistics, and so its order of rows, otherwise depend on its past.
+      Sqlite.execute(plain, "PRAGMA writable_schema = RESET");
     }
   }
 

@@ -99,7 +99,7 @@ final class Scripts extends SqliteStateMachine<String, String> implements AutoCl
         Sqlite.column(db, "SELECT name" + objects + "AND type = 'table' ORDER BY name")) {
       if (!table.startsWith("sqlite_stat")) {
         dump.add(
-            table + ": " + execute(db, "SELECT * FROM " + Sqlite.quote(table) + " NOT INDEXED"));
+            table + ": " + execute(db, "SELECT * FROM " + Sqlite.quote(table) + " ORDER BY 1"));
       }
     }
     return dump;
