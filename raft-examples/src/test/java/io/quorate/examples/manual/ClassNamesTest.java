@@ -31,14 +31,15 @@ class ClassNamesTest {
   private static final List<String> OTHER_LANGUAGES = List.of(".tla", ".cfg", ".proto", ".yaml");
 
   /**
-   * Names of cert-manager, SOFAJRaft, Jackson, Spring Boot and Windows, and the suffix of the
-   * messages in scenarios.
+   * Names of cert-manager, SOFAJRaft, Jackson, ShedLock, Spring Boot and Windows, and the suffix of
+   * the messages in scenarios.
    */
   private static final Set<String> FOREIGN = Set.of(
       "Certificate",
       "Issuer",
       "Node.apply",
       "@JsonDeserialize",
+      "@LockProviderToUse(\"lockProvider\")",
       "ErrorAttributes",
       "Thumbs.db",
       "Response");
