@@ -121,7 +121,10 @@ public final class StateCapture {
     this.commands = commands;
     this.store = snapshots.store();
     this.group = node.core();
-    this.first = new FirstSnapshots(group, Durations.nanos(node.config().electionTimeout()));
+    this.first = new FirstSnapshots(
+        group,
+        Durations.nanos(node.config().electionTimeout()),
+        snapshots.compaction()::lastReplaced);
     this.callbacks = callbacks;
     this.snapshots = snapshots;
     this.compaction = snapshots.compaction();

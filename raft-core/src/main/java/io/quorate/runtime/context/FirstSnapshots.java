@@ -10,6 +10,7 @@ import io.quorate.text.SafeLogger;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongUnaryOperator;
 
 /**
  * The way out for members that wait for a first snapshot which they cannot get. The applier counts
@@ -25,9 +26,15 @@ public final class FirstSnapshots {
 
   private final CoreHandle group;
   private final long pauseNanos;
+
+  /** Gives the last entry that log compaction would remove after a snapshot of an index. */
+  private final LongUnaryOperator lastReplaced;
+
   private final Map<NodeId, Failed> failures = new HashMap<>();
 
-  public FirstSnapshots(CoreHandle group, long electionTimeoutNanos) {
+  public FirstSnapshots(
+      CoreHandle group, long electionTimeoutNanos, LongUnaryOperator lastReplaced) {
+    this.lastReplaced = lastReplaced;
     this.group = group;
     this.pauseNanos = electionTimeoutNanos;
   }
@@ -56,14 +63,18 @@ public final class FirstSnapshots {
     return pauseNanos;
   }
 
-  /** Returns the followers with empty logs to which this leader could still send all entries. */
+  /** Returns the followers with empty logs to which this leader may still send all entries. */
   public List<NodeId> waiting() {
     return waitingIn(group.status());
   }
 
-  private static List<NodeId> waitingIn(CoreStatus status) {
+  private List<NodeId> waitingIn(CoreStatus status) {
+    // Entries that stay only for the change feed must not cost a member its rows.
+    if (status.base().index() > 0 || lastReplaced.applyAsLong(status.snapshot().index()) > 0) {
+      return List.of();
+    }
     return status.progress().stream()
-        .filter(follower -> status.base().index() == 0 && follower.nextIndex() == 1)
+        .filter(follower -> follower.nextIndex() == 1)
         .map(follower -> follower.id())
         .toList();
   }

@@ -96,8 +96,12 @@ public final class Compaction {
 
   /** Removes the entries that the reported snapshot of this index replaces. */
   public void compactBefore(long index) {
-    group.tell(new Input.Compact(
-        Math.max(index - policy.trailingEntries(), lastBeyondTrailingBytes(index))));
+    group.tell(new Input.Compact(lastReplaced(index)));
+  }
+
+  /** Returns the last entry that a snapshot of this index replaces, or at most 0 for none. */
+  public long lastReplaced(long index) {
+    return Math.max(index - policy.trailingEntries(), lastBeyondTrailingBytes(index));
   }
 
   /**

@@ -98,7 +98,7 @@ public final class SnapshotParts {
         node.core(),
         node.applier(),
         sending,
-        compaction::appliedBytes,
+        compaction,
         new OutgoingSnapshot.Budget(memory.sentChunks, memory.snapshotTraffic));
     transfers = new SnapshotTransfers(sender, receiver, memory.chunks, workers);
   }

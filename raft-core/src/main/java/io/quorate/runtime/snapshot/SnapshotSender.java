@@ -31,7 +31,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /** Sends snapshots to followers in chunks. {@link OutgoingSnapshot} decides when to send what. */
@@ -61,9 +60,7 @@ final class SnapshotSender {
   /** Snapshots that are being sent, shared with {@link SnapshotRetention}. */
   private final Set<StoredSnapshot> sending;
 
-  /** Returns the weight of all entries that this server has applied since its start. */
-  private final LongSupplier appliedBytes;
-
+  private final Compaction compaction;
   private final OutgoingSnapshot.Budget budget;
 
   private final Map<NodeId, OutgoingSnapshot> streams = new TreeMap<>();
@@ -76,17 +73,18 @@ final class SnapshotSender {
       CoreHandle group,
       Workers.Worker<ApplierTask> applier,
       Set<StoredSnapshot> sending,
-      LongSupplier appliedBytes,
+      Compaction compaction,
       OutgoingSnapshot.Budget budget) {
     this.source = source;
     this.policy = config.snapshots();
     this.quorum = new QuorumMonitor(Durations.nanos(config.electionTimeout()));
-    this.first = new FirstSnapshots(group, Durations.nanos(config.electionTimeout()));
+    this.first = new FirstSnapshots(
+        group, Durations.nanos(config.electionTimeout()), compaction::lastReplaced);
     this.sender = sender;
     this.group = group;
     this.applier = applier;
     this.sending = sending;
-    this.appliedBytes = appliedBytes;
+    this.compaction = compaction;
     this.budget = budget;
   }
 
@@ -154,7 +152,7 @@ final class SnapshotSender {
 
   private OutgoingSnapshot stream(
       InstallSnapshot install, StoredSnapshot snapshot, boolean shared, long startAt) {
-    OutgoingSnapshot.Start start = new OutgoingSnapshot.Start(startAt, appliedBytes.getAsLong());
+    OutgoingSnapshot.Start start = new OutgoingSnapshot.Start(startAt, compaction.appliedBytes());
     return new OutgoingSnapshot(install, snapshot, shared, policy, budget, start);
   }
 
@@ -275,7 +273,7 @@ final class SnapshotSender {
     long size = stream.snapshot.size();
     long betweenSnapshots =
         policy.everyBytes() == 0 ? SnapshotPolicy.DEFAULT.everyBytes() : policy.everyBytes();
-    long growth = appliedBytes.getAsLong() - stream.start.appliedBytes();
+    long growth = compaction.appliedBytes() - stream.start.appliedBytes();
     return !stream.shared
         && stream.offset() < size
         && growth / MAX_GROWTH > Math.max(size, betweenSnapshots)

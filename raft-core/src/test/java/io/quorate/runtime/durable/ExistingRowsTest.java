@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.Codec;
 import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
+import io.quorate.SnapshotPolicy;
 import io.quorate.StatePosition;
 import io.quorate.fixtures.Await;
 import io.quorate.fixtures.Steady;
@@ -41,6 +42,7 @@ class ExistingRowsTest {
   private final Set<NodeId> withStore = new HashSet<>(Set.of(A, B));
   private final AtomicInteger storeFailures = new AtomicInteger();
   private String failingMethod = "";
+  private String command = "command";
   private RaftConfig config = Steady.ALONE;
   private Journal first = new Journal();
 
@@ -80,7 +82,7 @@ class ExistingRowsTest {
   private String stateOfNewMember() throws IOException {
     first.committed = "rows ";
     var leader = start(A, first);
-    leader.propose("command").join();
+    leader.propose(command).join();
     Journal second = new Journal();
     var joined = start(B, second);
     leader.change(change -> change.addLearner(B)).join();
@@ -153,6 +155,24 @@ class ExistingRowsTest {
     failingMethod = method;
     storeFailures.set(failures);
     assertThat(stateOfNewMember()).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @Tag("slow")
+  @CsvSource({"0, 0", "1000, 5000"})
+  @DisplayName("a log that is whole only for the change feed never replaces the snapshot")
+  void longLog(long trailingEntries, long everyBytes) throws IOException {
+    config = config.toBuilder()
+        .snapshots(SnapshotPolicy.builder()
+            .trailingEntries(trailingEntries)
+            .everyBytes(everyBytes)
+            .build())
+        .build();
+    command = "x".repeat(1000);
+    failingMethod = "receive";
+    storeFailures.set(5);
+    assertThat(stateOfNewMember()).startsWith("rows x");
+    assertThat(nodes.get(0).status().firstIndex()).isOne();
   }
 
   @Test

@@ -100,7 +100,7 @@ class SnapshotReceiverTest {
         group,
         node.applier(),
         new HashSet<>(),
-        () -> 0,
+        new Compaction(group, SnapshotPolicy.DEFAULT),
         new OutgoingSnapshot.Budget(new ByteBudget(1 << 30), new SnapshotTraffic()));
     transfers = new SnapshotTransfers(sender, receiver, new ByteBudget(1 << 30), workers);
   }
