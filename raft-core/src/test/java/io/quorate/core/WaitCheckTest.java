@@ -40,6 +40,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A follower whose work waits. The request timeout is 10 T. */
 class WaitCheckTest {
@@ -408,16 +410,17 @@ class WaitCheckTest {
     replace();
   }
 
-  @Test
-  @DisplayName("commits that are slow again and again count together, if callers time out")
-  void standingQueue() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @DisplayName("commits that are slow again and again add up, if callers wait long or time out")
+  void standingQueue(boolean timeOut) {
     hasCallers = false;
     follow(B);
     for (int i = 0; i < 5; i++) {
       assertThat(questionAfter(3)).isEqualTo(Signal.WAITING);
       serveThenStall(1);
     }
-    server.step(new Input.RequestsWaiting(0, true, 0, leaderAnswers));
+    server.step(new Input.RequestsWaiting(timeOut ? 0 : 5 * T, timeOut, 0, leaderAnswers));
     assertThat(questionAfter(3)).isEqualTo(Signal.CHALLENGE);
 
     serveThenStall(40);

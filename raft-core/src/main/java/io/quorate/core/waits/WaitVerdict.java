@@ -12,7 +12,7 @@ import io.quorate.core.api.WaitLimits;
  *
  * <p>A congested link need not show as one long wait. Flow control keeps most of the queue in the
  * client, where commands time out, and lets the rest go in bursts. The wait for a commit is then a
- * sawtooth that stays below the limit. So once callers fail, the times of slow commits add up.
+ * sawtooth that stays below the limit. So once callers suffer, the times of slow commits add up.
  */
 public final class WaitVerdict {
   /** The waits of a follower as of the last flush, in nanoseconds. */
@@ -45,7 +45,7 @@ public final class WaitVerdict {
 
   private long updatedAt;
 
-  /** Last time at which callers failed beside a slow commit, after a long congestion. */
+  /** Last time at which callers suffered beside a slow commit, after a long congestion. */
   private long congestedAt = NEVER;
 
   /** Last time at which the leader was not prompt. */
@@ -96,7 +96,9 @@ public final class WaitVerdict {
     congestion = wait < limits.prompt()
         ? Math.max(0, congestion - elapsed / DECAY)
         : Math.min(limits.timeout(), congestion + Math.min(elapsed, limits.prompt()));
-    if (congestion >= limits.late() && wait >= limits.slow() && meter.areRequestsFailing()) {
+    // Load shedding can keep all timeouts away from the servers.
+    boolean callersSuffer = meter.areRequestsFailing() || meter.ofRequests() >= limits.late();
+    if (congestion >= limits.late() && wait >= limits.slow() && callersSuffer) {
       congestedAt = now;
     }
   }

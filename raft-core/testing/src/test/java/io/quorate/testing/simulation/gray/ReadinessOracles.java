@@ -37,6 +37,10 @@ final class ReadinessOracles {
                 Verdict.excused(
                     "the only server with callers has filled its link, while its groups commit promptly"));
             continue;
+          } else if (isFormerLeaderDraining(episode, probe, reason)) {
+            verdict = verdict.and(Verdict.excused(
+                "a former leader's thin links are still full, while its groups commit promptly"));
+            continue;
           }
           Matcher cause = KNOWN_CAUSE.matcher(reason);
           verdict = verdict.and(
@@ -53,14 +57,34 @@ final class ReadinessOracles {
 
   /** The other servers can serve then, so the promises about a sick and a slow server conflict. */
   private static boolean isOnlyCallersLinkFull(Episode episode, Probe probe, String reason) {
-    List<Probe> recent = episode.probes().stream()
-        .filter(other -> other.at() <= probe.at() && other.at() >= probe.at() - Episode.TIMEOUT / 2)
-        .toList();
     return episode.fault().kind() == GrayFault.Kind.THIN_LINK
         && episode.plan().load().routing() == GrayPlan.Routing.ONE_FOLLOWER
         && reason.startsWith(episode.requests().get(0).server() + " cannot answer requests")
-        && IntStream.range(2, recent.size())
-            .anyMatch(i -> hasCommittedAll(episode, recent.get(i - 2), recent.get(i)));
+        && hasLatelyCommittedPromptly(episode, probe);
+  }
+
+  /** Callers with short timeouts leave no backlog for the next leader, so the others can serve. */
+  private static boolean isFormerLeaderDraining(Episode episode, Probe probe, String reason) {
+    return episode.fault().kind() == GrayFault.Kind.THIN_LINK
+        && episode.plan().calls().timeout().toNanos() < Episode.TIMEOUT
+        && probesUpTo(episode, probe, Episode.SOON).stream()
+            .flatMap(earlier -> earlier.reports().values().stream())
+            .flatMap(report -> report.groups().stream())
+            .anyMatch(status -> status.self().equals(status.leader())
+                && reason.startsWith(status.self() + " cannot answer requests"))
+        && hasLatelyCommittedPromptly(episode, probe);
+  }
+
+  private static List<Probe> probesUpTo(Episode episode, Probe last, long nanos) {
+    return episode.probes().stream()
+        .filter(other -> other.at() <= last.at() && other.at() >= last.at() - nanos)
+        .toList();
+  }
+
+  private static boolean hasLatelyCommittedPromptly(Episode episode, Probe probe) {
+    List<Probe> recent = probesUpTo(episode, probe, Episode.TIMEOUT / 2);
+    return IntStream.range(2, recent.size())
+        .anyMatch(i -> hasCommittedAll(episode, recent.get(i - 2), recent.get(i)));
   }
 
   private static boolean hasCommittedAll(Episode episode, Probe earlier, Probe later) {

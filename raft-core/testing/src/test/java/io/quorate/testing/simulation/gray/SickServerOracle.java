@@ -69,6 +69,10 @@ record SickServerOracle(Episode episode, NodeId sick, List<Request> own) {
         && probe.at() - episode.begin() < BATCHES_TO_COMPARE * episode.fault().nanos()) {
       return Verdict.excused(
           "the sick server is so slow that it needs over 20 s to ask the others");
+    } else if (probe.at() - episode.begin()
+        < 2 * episode.plan().calls().timeout().toNanos()) {
+      return Verdict.excused(
+          "the sick server is ready for up to two of its callers' long timeouts");
     } else if (isOutWithinTimeout(probe) && haveOthersFailed(probe)) {
       return Verdict.excused(
           "the sick server is up to 10 s late, while some group fails on the others too");
