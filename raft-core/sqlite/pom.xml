@@ -43,7 +43,13 @@
       <version>3.19.24</version>
       <scope>test</scope>
     </dependency>
-    <!-- The compiler warns without the annotations that jOOQ uses. -->
+    <!-- The compiler warns without the annotations that JDBI and jOOQ use. -->
+    <dependency>
+      <groupId>com.google.errorprone</groupId>
+      <artifactId>error_prone_annotations</artifactId>
+      <version>${errorprone.version}</version>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>jakarta.xml.bind</groupId>
       <artifactId>jakarta.xml.bind-api</artifactId>
