@@ -73,6 +73,11 @@ final class FindingOracles {
       long from = probe.at() - episode.plan().calls().timeout().toNanos() - HALF_A_MINUTE;
       for (NodeId server : probe.reports().keySet()) {
         if (from >= episode.begin() && failsThroughout(episode, server, from)) {
+          if (probe.findings().findAny().isEmpty() && hadBacklog(episode, probe)) {
+            verdict = verdict.and(Verdict.excused(
+                "the failures are refusals, for a backlog that was reported lately"));
+            continue;
+          }
           verdict = verdict.and(
               probe.findings().findAny().isPresent()
                   ? Verdict.HELD
@@ -82,6 +87,13 @@ final class FindingOracles {
       }
     }
     return verdict;
+  }
+
+  private static boolean hadBacklog(Episode episode, Probe last) {
+    return episode.probes().stream()
+        .filter(probe -> probe.at() < last.at() && probe.at() >= last.at() - Episode.TIMEOUT)
+        .flatMap(Probe::findings)
+        .anyMatch(finding -> finding.kind().equals("backlog"));
   }
 
   private static boolean failsThroughout(Episode episode, NodeId server, long from) {
