@@ -56,7 +56,7 @@ final class Cluster {
       Path data = directory.resolve("data").resolve(server);
       start(
           server,
-          jvm.running(ServerMain.class, server, data, "127.0.0.1:" + port, address, proxies));
+          jvm.running(ServerMain.class, server, data, "127.0.0.1:" + port, address, proxies, row));
     }
     // The page ends if no server answers at its start.
     processes
@@ -64,7 +64,11 @@ final class Cluster {
         .forEach(server -> Await.until(this::toString, () -> !server.output().isEmpty()));
     start(
         OUTSIDER,
-        jvm.running(OutsiderMain.class, String.join(",", forClients), LoopbackPorts.reserve()));
+        jvm.running(
+            OutsiderMain.class,
+            String.join(",", forClients),
+            LoopbackPorts.reserve(),
+            row.timeout()));
   }
 
   private void start(String name, ProcessBuilder command) throws IOException {
@@ -83,7 +87,10 @@ final class Cluster {
           SERVERS.stream().map(all::get).map(Cluster::leaderIfReady).distinct().toList();
       if (leaders.size() == 1
           && !leaders.get(0).isEmpty()
-          && all.values().stream()
+          && !row.isWitness(leaders.get(0))
+          && all.keySet().stream()
+              .filter(name -> !row.isWitness(name))
+              .map(all::get)
               .allMatch(one -> one.sentBetween(since, Records.NEVER)
                   .anyMatch(request -> request.isCommand() && request.isSuccess()))
           && Stream.of(outsider.status(), outsider.page())

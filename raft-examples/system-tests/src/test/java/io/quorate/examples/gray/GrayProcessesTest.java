@@ -28,7 +28,9 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs each fault on a new cluster, and prints a table. These system properties change the run:
  *
  * <ul>
- *   <li>{@code gray.rows}: {@code all}, or rows such as {@code leader:disk_hung,all:send_slow}
+ *   <li>{@code gray.rows}: {@code all}, or rows such as
+ *       {@code leader:disk_hung,all:send_slow:short}. The words after the fault are names of
+ *       {@link Row.Option}.
  *   <li>{@code gray.contention}: {@code all}, or names of {@link ContentionRow} such as
  *       {@code keys,burst_client}
  *   <li>{@code gray.parallel}: the number of clusters that run at the same time
@@ -47,6 +49,8 @@ class GrayProcessesTest {
       leader:send_slow leader:send_lossy leader:receive_slow leader:receive_hung
       follower:apply_hung follower:cpu_hung follower:send_hung follower:receive_lossy
       follower:receive_slow followers:disk_hung all:apply_slow all:send_slow
+      leader:send_slow:short leader:receive_slow:short leader:cpu_slow:short all:send_slow:short
+      leader:send_slow:witness leader:send_slow:witness:short
       """;
 
   private static final Duration ROW_LIMIT = Duration.ofMinutes(4);

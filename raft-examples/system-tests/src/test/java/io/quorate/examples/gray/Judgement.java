@@ -61,12 +61,17 @@ record Judgement(Row row, List<String> sick, Map<String, Records> records, long 
 
   private List<String> notKeptFrom(long time) {
     Map<String, Long> kept = reportsTrueSince();
-    if (sick.size() == 1) {
+    if (sick.size() == 1 && !isOnlyReported()) {
       kept.put("1: healthy servers serve", servedSince(healthy()));
       kept.put("2: the client is served", servedSince(CLIENT));
     }
     kept.values().removeIf(since -> since <= time);
     return List.copyOf(kept.keySet());
+  }
+
+  /** Returns whether the fault fails short timeouts, but is below the limits for an action. */
+  private boolean isOnlyReported() {
+    return row.fault() == Fault.CPU_SLOW && row.options().contains(Row.Option.SHORT);
   }
 
   /** Returns the time from which each kind of report has been true. */
@@ -78,7 +83,7 @@ record Judgement(Row row, List<String> sick, Map<String, Records> records, long 
       since.put("2: serving servers are ready", eachReport(expectedToServe(), Report::isReady));
     }
     // A paused server answers no probe.
-    if (isServing && fails(sick) && row.fault() != Fault.CPU_HUNG) {
+    if (isServing && fails(sick) && row.fault() != Fault.CPU_HUNG && !isOnlyReported()) {
       since.put("2: a failing server is not ready", eachReport(sick, report -> !report.isReady()));
     }
     if (healthy().isEmpty() && !row.fault().isHang()) {
@@ -90,6 +95,11 @@ record Judgement(Row row, List<String> sick, Map<String, Records> records, long 
           "3: no server blames itself",
           eachReport(sick, report -> !report.waitsFor().contains("other servers can")));
     }
+    if (row.fault() == Fault.CPU_SLOW) {
+      since.put(
+          "4: pauses are reported",
+          eachReport(sick, report -> report.findings().contains("was paused")));
+    }
     if (isOutage) {
       since.put(
           "4: a finding",
@@ -99,8 +109,8 @@ record Judgement(Row row, List<String> sick, Map<String, Records> records, long 
     since.put(
         "4: no advice to start",
         eachReport(Cluster.SERVERS, report -> !report.findings().contains(". Start ")));
-    boolean lacksSpare = row.fault().isHang() || fails(sick);
-    Predicate<Claim> isTrue = claim -> !(isOutage && claim.saysServing())
+    boolean lacksSpare = row.fault().isHang() || (fails(sick) && !isOnlyReported());
+    Predicate<Claim> isTrue = claim -> !(isOutage && !isOnlyReported() && claim.saysServing())
         && !(isServing && claim.deniesServing())
         && !(lacksSpare && claim.promisesSpare());
     since.put("5: status", eachClaim(of(Cluster.OUTSIDER).status(), isTrue));

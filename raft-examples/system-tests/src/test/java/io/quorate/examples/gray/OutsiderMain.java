@@ -13,6 +13,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.net.URI;
+import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -26,11 +27,15 @@ final class OutsiderMain {
 
   private OutsiderMain() {}
 
-  /** Takes the addresses of the servers and the port of the page. Ends with its input. */
+  /**
+   * Takes the addresses of the servers, the port of the page and the client's timeout. Ends with
+   * its input.
+   */
   public static void main(String[] args) throws IOException {
     String servers = args[0];
     RaftClient<String, Long> client = RaftClient.builder(Cluster.NAME, Codec.utf8(), Codec.int64())
         .servers(servers.split(",", -1))
+        .timeout(Duration.parse(args[2]))
         .build();
     Recorder.startLoad(client::propose, () -> client.query(Recorder.READ));
     Recorder.repeat(

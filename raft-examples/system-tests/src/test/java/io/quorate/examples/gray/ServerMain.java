@@ -20,9 +20,12 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -53,9 +56,9 @@ final class ServerMain implements StateMachine<String, Long> {
   }
 
   /**
-   * Takes the id, the directory, the addresses for servers and for clients, and the proxies to the
-   * other servers. Each line of the input has the delays of a write and of a command in
-   * milliseconds. The process ends with its input.
+   * Takes the id, the directory, the addresses for servers and for clients, the proxies to the
+   * other servers, and the row. Each line of the input has the delays of a write and of a command
+   * in milliseconds. The process ends with its input.
    */
   public static void main(String[] args) throws IOException {
     NodeId self = NodeId.of(args[0]);
@@ -73,14 +76,12 @@ final class ServerMain implements StateMachine<String, Long> {
         .storage(storage)
         .start();
     ServerMain machine = new ServerMain();
-    RaftNode<String, Long> node = server
-        .node(0, machine, Codec.utf8())
-        .clients(Codec.int64())
-        .query(Recorder.READ, () -> 0L)
-        .bootstrap(
-            Stream.concat(Stream.of(self), proxies.keySet().stream()).sorted().toList())
-        .start();
-    Recorder.startLoad(node::propose, () -> node.read(() -> 0L));
+    Row row = Row.parse(args[5]).get(0);
+    List<NodeId> voters =
+        Stream.concat(Stream.of(self), proxies.keySet().stream()).sorted().toList();
+    RaftNode<?, ?> node = row.isWitness(args[0])
+        ? startWitnesses(server, voters, row)
+        : machine.startWithLoad(server, voters, row);
     Recorder.repeat(500, () -> report(server.health(), node));
 
     BufferedReader input = new BufferedReader(new InputStreamReader(System.in, UTF_8));
@@ -90,6 +91,35 @@ final class ServerMain implements StateMachine<String, Long> {
       machine.delayCommands(Long.parseLong(delays[1]));
     }
     Runtime.getRuntime().halt(0);
+  }
+
+  /** Starts all groups, and returns the node of the first one. */
+  private static RaftNode<?, ?> startWitnesses(RaftServer server, List<NodeId> voters, Row row)
+      throws IOException {
+    List<RaftNode<?, ?>> nodes = new ArrayList<>();
+    while (nodes.size() < row.groups()) {
+      nodes.add(server.witness(nodes.size()).bootstrap(voters).start());
+    }
+    return nodes.get(0);
+  }
+
+  /** Does the same on a server with callers, which choose a group at random. */
+  private RaftNode<?, ?> startWithLoad(RaftServer server, List<NodeId> voters, Row row)
+      throws IOException {
+    List<RaftNode<String, Long>> nodes = new ArrayList<>();
+    while (nodes.size() < row.groups()) {
+      nodes.add(server
+          .node(nodes.size(), this, Codec.utf8())
+          .clients(Codec.int64())
+          .query(Recorder.READ, () -> 0L)
+          .bootstrap(voters)
+          .start());
+    }
+    SplittableRandom random = new SplittableRandom(nodes.get(0).id().value().hashCode());
+    Recorder.startLoad(
+        command -> nodes.get(random.nextInt(nodes.size())).propose(command, row.timeout()),
+        () -> nodes.get(random.nextInt(nodes.size())).read(() -> 0L, row.timeout()));
+    return nodes.get(0);
   }
 
   private static void report(Health health, RaftNode<?, ?> node) {
