@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -29,7 +29,7 @@ final class BlockedSenders<C extends ClientSession.Call> {
   private final KeyPatience patience = new KeyPatience();
 
   /** The commands by their arrival. */
-  private final Map<Long, C> line = new TreeMap<>();
+  private final NavigableMap<Long, C> line = new TreeMap<>();
 
   // What the last call of takeFree has left in the line.
   private final Set<Thread> lackingRoom = new HashSet<>();
@@ -37,6 +37,9 @@ final class BlockedSenders<C extends ClientSession.Call> {
 
   /** A command may have become free since the last call of {@link #takeFree}. */
   private boolean hasChanged;
+
+  /** That command may be anywhere in the line, and not only at its head. */
+  private boolean needsScan;
 
   /**
    * Time of the last answer that the keys are off. The patience runs only until then, because a
@@ -56,13 +59,15 @@ final class BlockedSenders<C extends ClientSession.Call> {
       return false;
     }
     line.put(command.arrival, call);
-    hasChanged |= isImpatient(call, command.madeAt);
+    if (lacksKeys && isImpatient(call, command.madeAt)) {
+      onTimePassed();
+    }
     return true;
   }
 
   private boolean isImpatient(C call, long now) {
     // Without the lower limit, a few old answers would let each command pass near its deadline.
-    long rest = Math.max(call.deadline() - now, (call.deadline() - call.command().madeAt) / 3);
+    long rest = Math.max(call.deadline() - now, LoadShedding.timeoutOf(call) / 3);
     long offUntil = keysOffAt + Math.min(now - keysOffAt, TRUST_NANOS);
     return !call.command().hasKey()
         && (patience.isOver(keysOffAt) || patience.hasLasted(rest, offUntil));
@@ -92,7 +97,7 @@ final class BlockedSenders<C extends ClientSession.Call> {
    *
    * @return the commands that have left the chain
    */
-  List<C> block(C oldest, long now) {
+  List<C> block(C oldest) {
     RetriedCommand first = oldest.command();
     if (first.obstacle != FailureReason.KEYS_OFF && first.retries.isUnknown()) {
       return List.of();
@@ -119,17 +124,20 @@ final class BlockedSenders<C extends ClientSession.Call> {
       line.put(command.arrival, call);
       chain.remove(call);
     }
-    hasChanged = true;
+    onTimePassed();
     return blocked;
   }
 
   void remove(C call) {
-    call.command().lackedKeys = call.command().hasKey() && patience.hasBegun();
-    hasChanged |= !line.isEmpty() && line.remove(call.command().arrival) != null;
+    RetriedCommand command = call.command();
+    command.lackedKeys = command.hasKey() && patience.hasBegun();
+    boolean wasInLine = !line.isEmpty() && line.remove(command.arrival) != null;
+    hasChanged |= wasInLine && (command.isProbe || command.obstacle != null);
   }
 
   void onTimePassed() {
     hasChanged = !line.isEmpty();
+    needsScan = true;
   }
 
   boolean hasChanged() {
@@ -138,16 +146,15 @@ final class BlockedSenders<C extends ClientSession.Call> {
 
   /** Returns the commands that must be sent now. The retries come last, so none waits for them. */
   List<C> takeFree(long now) {
+    boolean scansAll = needsScan || !lackingRoom.isEmpty();
     hasChanged = false;
+    needsScan = false;
     lacksKeys = false;
     lackingRoom.clear();
-    KeyPatience.Scan scan = new KeyPatience.Scan();
-    line.values().stream()
-        .filter(call -> isImpatient(call, now))
-        .forEach(call -> scan.onImpatient(call.command().sender, call.command().arrival));
+    KeyPatience.Scan scan = scansAll && patience.hasBegun() ? scan(now) : new KeyPatience.Scan();
     List<C> free = new ArrayList<>();
     List<C> probes = new ArrayList<>();
-    for (Iterator<C> all = line.values().iterator(); all.hasNext(); ) {
+    for (Iterator<C> all = line.values().iterator(); all.hasNext() && (scansAll || !lacksKeys); ) {
       C call = all.next();
       RetriedCommand command = call.command();
       boolean isHeld = command.hasKey() ? lacksKeys : scan.holds(command.sender, command.arrival);
@@ -172,5 +179,19 @@ final class BlockedSenders<C extends ClientSession.Call> {
     }
     free.addAll(probes);
     return free;
+  }
+
+  /** Finds the impatient commands, and the earlier ones whose timeouts are about as short. */
+  private KeyPatience.Scan scan(long now) {
+    KeyPatience.Scan scan = new KeyPatience.Scan();
+    long longest = 0;
+    for (C call : line.descendingMap().values()) {
+      long timeout = Math.max(1, LoadShedding.timeoutOf(call));
+      longest = isImpatient(call, now) ? Math.max(longest, timeout) : longest;
+      if (!call.command().hasKey() && LoadShedding.isAtMost(timeout, longest)) {
+        scan.onImpatient(call.command().sender, call.command().arrival);
+      }
+    }
+    return scan;
   }
 }

@@ -98,6 +98,7 @@ public final class ClientSession<C extends ClientSession.Call> {
     call.command().ticket = ++tickets;
     call.command().arrival = tickets;
     call.command().madeAt = owner.now();
+    shedding.onAdded(call);
     if (call.command().isUrgent) {
       urgent.add(call);
     } else if (!blocked.keeps(call)) {
@@ -125,7 +126,7 @@ public final class ClientSession<C extends ClientSession.Call> {
     }
     isSending = true;
     try {
-      while (hasChanged) {
+      while (hasChanged || blocked.hasChanged()) {
         hasChanged = false;
         moveRestingCommand();
         if (blocked.hasChanged()) {
@@ -145,8 +146,7 @@ public final class ClientSession<C extends ClientSession.Call> {
     if (oldest == null || !oldest.command().isResting) {
       return;
     }
-    long now = owner.now();
-    List<C> left = blocked.block(oldest, now);
+    List<C> left = blocked.block(oldest);
     for (C call : left) {
       if (!call.command().retries.isUnknown()) {
         endNumber(call);
@@ -157,7 +157,7 @@ public final class ClientSession<C extends ClientSession.Call> {
       waiting.removeIf(call -> call.command().link == null);
       expired.removeIf(call -> call.command().link == null);
       hasChanged = true;
-    } else if (now - oldest.command().retryAt >= 0) {
+    } else if (owner.now() - oldest.command().retryAt >= 0) {
       oldest.command().isResting = false;
       sendHeld(oldest);
     }
@@ -310,6 +310,7 @@ public final class ClientSession<C extends ClientSession.Call> {
         response != null && command.hasKey() && ReasonField.in(response) == FailureReason.KEYS_OFF;
     if (lacksKeys) {
       blocked.onKeysOff(command, owner.now());
+      shedding.onKeysOff(command, owner.now());
     }
     command.lackedKeys = lacksKeys;
     if (isHeld || obstacle != null) {

@@ -27,8 +27,8 @@ public final class KeyPatience {
 
     /** Notes a command whose patience is over. All of them come before the other calls. */
     public void onImpatient(Thread thread, long position) {
-      lastImpatient = position;
-      lastImpatientOf.put(thread, position);
+      lastImpatient = Math.max(lastImpatient, position);
+      lastImpatientOf.merge(thread, position, Math::max);
     }
 
     /** Notes that the next command has a key, and stays. */

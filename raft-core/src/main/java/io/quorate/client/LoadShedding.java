@@ -70,8 +70,19 @@ final class LoadShedding {
   /** Time that a queued command must have left if it travels alone. */
   private long loneNanos;
 
-  private static long timeoutOf(ClientSession.Call call) {
+  /** Deadline of the newest command with a key. */
+  private long keyedDeadline;
+
+  static long timeoutOf(ClientSession.Call call) {
     return call.deadline() - call.command().madeAt;
+  }
+
+  void onAdded(ClientSession.Call call) {
+    keyedDeadline = call.command().hasKey() ? call.deadline() : keyedDeadline;
+  }
+
+  void onKeysOff(RetriedCommand command, long now) {
+    loneNanos = Math.min(loneNanos, 2 * (now - command.sentAt));
   }
 
   void onSent(RetriedCommand command, long now) {
@@ -128,11 +139,13 @@ final class LoadShedding {
   }
 
   /**
-   * Returns whether a command is too old to find out whether the keys are on. In a queue, each one
-   * would get its turn too late for an answer, and the client would never learn it.
+   * Returns whether a command is too old to find out whether the keys are on, unlike a later one.
+   * In a queue, each one would get its turn too late for an answer, and the client would never
+   * learn it.
    */
   boolean isTooLateAlone(ClientSession.Call call, long now) {
-    return call.deadline() - now < Math.min(loneNanos, timeoutOf(call) / 2);
+    long needed = Math.min(loneNanos, timeoutOf(call) / 2);
+    return call.deadline() - now < needed && keyedDeadline - now >= needed;
   }
 
   private void onMissed(long timeout, long now) {
@@ -143,8 +156,8 @@ final class LoadShedding {
   }
 
   /** Equal timeouts differ by the time that their commands need to reach the session. */
-  private static boolean isAtMost(long timeout, long other) {
-    return timeout <= other + other / 16;
+  static boolean isAtMost(long timeout, long other) {
+    return timeout - other <= other / 16;
   }
 
   /**

@@ -14,6 +14,7 @@ import io.quorate.text.LegacyPhrases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -32,15 +33,23 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
   private static final ClientResponse NO_ROOM =
       ReasonField.refusal(Outcome.OVERLOADED, FailureReason.NO_ROOM_FOR_SIZE, "");
 
-  record Call(String name, RetriedCommand command, long deadline) implements ClientSession.Call {
+  record Call(String name, RetriedCommand command, long deadline, AtomicLong visits)
+      implements ClientSession.Call {
+    @Override
+    public RetriedCommand command() {
+      visits.incrementAndGet();
+      return command;
+    }
+
     @Override
     public boolean isAbandoned() {
-      return false;
+      return name.endsWith("cancelled");
     }
   }
 
   private final ClientSession<Call> session = new ClientSession<>(SessionLimits.CLIENTS, this);
   private final List<String> sent = new ArrayList<>();
+  private final AtomicLong visits = new AtomicLong();
   private String server = "a";
   private long now;
 
@@ -107,7 +116,7 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
   private Call add(String name, long timeoutMillis) {
     Bytes bytes = name.startsWith("keyed") ? KeyedCommand.of("k", Bytes.EMPTY) : Bytes.EMPTY;
     Call call = new Call(
-        name, new RetriedCommand(bytes, new RetryState()), now + timeoutMillis * 1_000_000);
+        name, new RetriedCommand(bytes, new RetryState()), now + timeoutMillis * 1_000_000, visits);
     if (name.equals("urgent")) {
       call.command.markUrgent();
     }
@@ -229,6 +238,77 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
     addOnOtherThread("hasty", 10);
     pass(5);
     expect("keyed", "hasty");
+  }
+
+  @Test
+  @DisplayName("equal timeouts keep their order, although one command was slower to the session")
+  void nearlyEqualTimeouts() {
+    Call keyed = add("keyed");
+    add("x", 900);
+    addOnOtherThread("y", 870);
+    pass(400);
+    pausesAfter(keyed, KEYS_OFF);
+    pass(295);
+    expect("keyed", "x", "y-1", "keyed-1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"keyed", "large"})
+  @DisplayName("the end of a blocked command costs no pass over all the others")
+  void longLine(String kind) {
+    boolean isKeyed = kind.equals("keyed");
+    Call first = add(kind);
+    pausesAfter(first, isKeyed ? KEYS_OFF : NO_ROOM);
+    List<Call> line = Stream.generate(() -> add(kind)).limit(2_000).toList();
+    if (isKeyed) {
+      end(first);
+    }
+    line.forEach(this::end);
+    assertThat(visits).hasValueLessThan(100L * line.size());
+  }
+
+  @Test
+  @DisplayName("cancelled commands with keys do not delay the next one")
+  void cancelledKeys() {
+    Call first = add("keyed 1");
+    pausesAfter(first, KEYS_OFF);
+    List.of("keyed, cancelled", "keyed, cancelled", "keyed 2").forEach(this::add);
+    end(first);
+    expect("keyed 1", "keyed 2");
+  }
+
+  /** Lets a command with a key queue, and then time out after a second in flight. */
+  private void loseQueuedKey() {
+    Call first = add("keyed 1", 1_000);
+    Call second = add("keyed 2", 2_000);
+    for (Call call : List.of(first, second)) {
+      pass(1_000);
+      end(call);
+    }
+    expect("keyed 1", "keyed 2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {3_000, 10_000})
+  @DisplayName("a late command with a key fails unsent only for one that has more time")
+  void lateKey(long nextTimeout) {
+    loseQueuedKey();
+    Call ahead = add("keyed ahead", 2_100);
+    add("keyed late", 3_000);
+    add("keyed next", nextTimeout);
+    pass(2_100);
+    end(ahead);
+    expect("keyed ahead", nextTimeout == 3_000 ? "keyed late" : "keyed next");
+  }
+
+  @Test
+  @DisplayName("a command with a key gets its whole timeout once the server answers quickly again")
+  void lateKeyAfterFault() {
+    loseQueuedKey();
+    pausesAfter(add("keyed late", 3_000), KEYS_OFF);
+    add("keyed next");
+    pass(2_900);
+    expect("keyed late", "keyed late");
   }
 
   @Test
