@@ -73,12 +73,13 @@ enum CallerOracle {
   /** Returns the earliest time at which a plain command may pass one that waits for the keys. */
   private static long patienceEnd(CallerHistory run) {
     Event event = run.plan().event();
-    if (event != Event.FIRST_START && event != Event.LATE_MEMBER) {
+    long timeout = run.plan().profile().timeout().toNanos();
+    if (event != Event.LATE_MEMBER && (event != Event.FIRST_START || timeout >= PATIENCE_NANOS)) {
       return Long.MAX_VALUE;
     }
     long firstWait =
         run.veteran().stream().filter(Call::hasKey).mapToLong(Call::at).min().orElse(0);
-    return firstWait + Math.min(PATIENCE_NANOS, run.plan().profile().timeout().toNanos() / 3);
+    return firstWait + Math.min(PATIENCE_NANOS, timeout / 3);
   }
 
   private static Verdict inOrder(List<Call> calls, long patienceEnd) {
