@@ -17,6 +17,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
@@ -113,6 +114,38 @@ class ServerCommandTest {
     }
     assertRefused(server(), 1, cause);
     assertThat(data.resolve("cluster")).doesNotExist();
+  }
+
+  @Test
+  @Tag("slow")
+  void takesARestoredDirectoryButNotOneThatAnApplicationHasUsedSince() throws Exception {
+    Path backup = data.resolveSibling("backup");
+    Path used = data.resolveSibling("used");
+    writeAsApplication(data.resolveSibling("original"), backup);
+    for (Path target : List.of(data, used)) {
+      Run restore = Run.of(
+          "restore",
+          backup.toString(),
+          "--data=" + target,
+          "--self=n1",
+          "--seeds=n1=" + address,
+          "--highest-token=" + (1L << 50));
+      assertThat(restore.code()).isZero();
+    }
+    writeAsApplication(used, data.resolveSibling("later"));
+
+    assertRefused(server("--set=dataDirectory=" + used), 1, "data of another program");
+    assertThat(used.resolve("cluster")).doesNotExist();
+    whileServing(() -> assertThat(client("map list m").out()).containsPattern("k +v"));
+  }
+
+  private void writeAsApplication(Path directory, Path backup) throws IOException {
+    var settings = RaftProperties.load(file, Map.of("cluster", "shop", "dataDirectory", directory));
+    try (RaftServer server = settings.applyTo(RaftServer.builder()).start();
+        Structures structures = Structures.start(server, 1)) {
+      structures.map("m").set("k", "v");
+      structures.node().backup(backup).join();
+    }
   }
 
   @Test

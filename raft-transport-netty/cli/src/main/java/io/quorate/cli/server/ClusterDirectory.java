@@ -5,7 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.RaftServer;
 import io.quorate.log.StoppedLog;
+import io.quorate.model.EntryId;
 import io.quorate.model.GroupId;
+import io.quorate.model.RecoveredLog;
 import io.quorate.spi.DirectorySearch;
 import io.quorate.spi.DiskLayout;
 import io.quorate.spi.StorageDirectory;
@@ -57,21 +59,30 @@ record ClusterDirectory(Path path, String cluster) {
     }
   }
 
-  /**
-   * Refuses a log whose commands may be those of another state machine. A log that begins with a
-   * snapshot, as after a restore, is safe, because the structures stop at a foreign snapshot.
-   */
+  /** Refuses a log that another program has used, whose cluster and state machine are unknown. */
   private void requireNoForeignLog() throws IOException {
     try (StoppedLog logs = StoppedLog.open(path.resolve("log"))) {
       requireNoOtherGroup(logs.groups().stream().map(GroupId::value).toList());
       if (logs.log(new GroupId(ServerCommand.GROUP))
-          .filter(log -> log.base().lastIncluded().index() == 0)
+          .filter(log -> !isJustRestored(log))
           .isPresent()) {
         throw new IOException(path + " contains the data of another program. If its group 1 has the"
             + " structures of the cluster " + cluster + ", write that name into "
             + path.resolve(MARK));
       }
     }
+  }
+
+  /**
+   * A restore leaves a snapshot with a single voter, no entries, and a later term without a vote.
+   */
+  private static boolean isJustRestored(RecoveredLog log) {
+    EntryId last = log.base().lastIncluded();
+    return last.index() > 0
+        && log.lastIndex() == last.index()
+        && log.configuration().voters().size() == 1
+        && log.hardState().term() > last.term()
+        && log.hardState().votedFor() == null;
   }
 
   private void requireNoOtherGroup(Collection<Long> groups) throws IOException {
