@@ -109,6 +109,13 @@ class MapCommandTest {
   }
 
   @Test
+  void aScriptCanTellAnAbsentKeyFromAFailure() {
+    Run absent = map("get", "empty", "k", "--json");
+    assertThat(absent.out()).hasLineCount(1).contains("\"present\":false").doesNotContain("error");
+    assertThat(absent.code()).isOne();
+  }
+
+  @Test
   void wrongArgumentsChangeNothing() {
     assertThat(List.of(
             map("put", "wrong", "", "v"),

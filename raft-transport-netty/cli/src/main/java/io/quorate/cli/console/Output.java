@@ -66,14 +66,18 @@ public final class Output {
     return ascii.toString();
   }
 
-  /** Returns whether the standard output is a pipe or a file, and need not be JSON. */
+  public boolean isJson() {
+    return json;
+  }
+
+  /** Returns whether the standard output is a pipe or a file. */
   public boolean takesBytes() {
     try {
       // Java has no console either if only the input is redirected, as under xargs.
       int mode = (Integer) Files.getAttribute(Path.of("/dev/fd/1"), "unix:mode");
-      return !json && (mode & FILE_TYPE) != CHARACTER_DEVICE;
+      return (mode & FILE_TYPE) != CHARACTER_DEVICE;
     } catch (IOException | UnsupportedOperationException e) {
-      return !json && !ProgressBar.isTerminal();
+      return !ProgressBar.isTerminal();
     }
   }
 

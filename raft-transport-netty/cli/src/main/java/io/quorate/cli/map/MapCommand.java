@@ -40,11 +40,13 @@ public final class MapCommand {
     private String typedKey;
 
     @Override
-    void runOn(ReplicatedMap<Bytes> map, Structures structures) {
+    int runOn(ReplicatedMap<Bytes> map, Structures structures) {
       String key = text(typedKey);
       Versioned<Bytes> state = map.getVersioned(key);
       Bytes value = state.value();
-      if (value == null) {
+      if (output.isJson()) {
+        output.printExactly(json(key, state), "");
+      } else if (value == null) {
         throw new IllegalStateException(
             "the map " + Escapes.format(map.getName()) + " has no key " + Escapes.format(key));
       } else if (output.takesBytes()) {
@@ -52,6 +54,7 @@ public final class MapCommand {
       } else {
         output.printExactly(json(key, state), Escapes.format(value));
       }
+      return value == null ? 1 : 0;
     }
   }
 
@@ -70,13 +73,14 @@ public final class MapCommand {
     private @Nullable String typedValue;
 
     @Override
-    void runOn(ReplicatedMap<Bytes> map, Structures structures) throws IOException {
+    int runOn(ReplicatedMap<Bytes> map, Structures structures) throws IOException {
       String key = text(typedKey);
       Bytes value = typedValue == null ? readInput() : bytes(typedValue);
       map.set(key, value);
       output.printExactly(
           new TreeMap<>(Map.of("key", key, "bytes", value.size())),
           "Wrote " + Escapes.format(key) + ".");
+      return 0;
     }
 
     /** Refuses an empty input, which usually comes from an unset variable or a failed command. */
@@ -99,12 +103,13 @@ public final class MapCommand {
     private String typedKey;
 
     @Override
-    void runOn(ReplicatedMap<Bytes> map, Structures structures) {
+    int runOn(ReplicatedMap<Bytes> map, Structures structures) {
       String key = text(typedKey);
       boolean isRemoved = map.delete(key);
       output.printExactly(
           new TreeMap<>(Map.of("key", key, "removed", isRemoved)),
           (isRemoved ? "Removed " : "There was no key ") + Escapes.format(key) + ".");
+      return 0;
     }
   }
 
@@ -127,7 +132,7 @@ public final class MapCommand {
     private volatile ConnectionState connection = ConnectionState.CONNECTED;
 
     @Override
-    void runOn(ReplicatedMap<Bytes> map, Structures structures) throws Exception {
+    int runOn(ReplicatedMap<Bytes> map, Structures structures) throws Exception {
       String key = text(typedKey);
       if (isPrefix || key.isEmpty()) {
         map.addPrefixListener(key, this::print);

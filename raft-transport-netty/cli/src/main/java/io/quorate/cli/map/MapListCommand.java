@@ -43,7 +43,7 @@ final class MapListCommand extends MapSubcommand {
   private int limit;
 
   @Override
-  void runOn(ReplicatedMap<Bytes> map, Structures structures) {
+  int runOn(ReplicatedMap<Bytes> map, Structures structures) {
     String prefix = text(typedPrefix);
     NavigableMap<String, Versioned<Bytes>> page =
         read(map, keys(map, prefix, text(typedAfter), limit));
@@ -67,6 +67,7 @@ final class MapListCommand extends MapSubcommand {
       output.note(
           "For the next page, add --after='" + shown + (shown.equals(next) ? "'" : "' --escaped"));
     }
+    return 0;
   }
 
   private static List<String> keys(ReplicatedMap<Bytes> map, String prefix, String after, int max) {

@@ -46,21 +46,21 @@ abstract class MapSubcommand extends ClusterCommand {
     }
   }
 
-  abstract void runOn(ReplicatedMap<Bytes> map, Structures structures) throws Exception;
+  /** Runs the command, and returns its exit code. */
+  abstract int runOn(ReplicatedMap<Bytes> map, Structures structures) throws Exception;
 
   @Override
   public final int run(RaftClient<Bytes, Bytes> client) throws Exception {
     try (Structures structures = RemoteStructures.connect(cluster(), this::configure)) {
       ReplicatedMap<Bytes> map = structures.map(text(name), Codec.bytes());
-      // Another state machine refuses this read, but might take a write for a command of its own.
+      // A watch would wait silently for a wrong group or address.
       CompletableFuture<?> probe = map.getAsync("-");
       if (!Waits.await(probe, TimeUnit.SECONDS.toNanos(1))) {
         var unused = reports(client); // It explains a wrong group.
       }
       var unused = Waits.join(probe);
       client.close(); // A watch must not keep a connection that is reserved for operators.
-      runOn(map, structures);
-      return 0;
+      return runOn(map, structures);
     } catch (IllegalArgumentException e) {
       throw new UsageException(Output.reasonOf(e));
     }
