@@ -52,8 +52,6 @@ import picocli.CommandLine.ScopeType;
       SpreadCommand.class,
       VersionCommand.class,
       LockCommand.class,
-      MapCommand.class,
-      ServerCommand.class,
       RehearseCommand.class,
       BackupCommand.class,
       RestoreCommand.class,
@@ -94,9 +92,19 @@ public final class Quorate {
   }
 
   static CommandLine commandLine() {
-    return ArgumentConverters.register(new CommandLine(new Quorate()))
+    CommandLine all = new CommandLine(new Quorate());
+    if (hasStructures()) {
+      all.addSubcommand(MapCommand.class).addSubcommand(ServerCommand.class);
+    }
+    return ArgumentConverters.register(all)
         .setParameterExceptionHandler(Quorate::printWrongUsage)
         .setExecutionExceptionHandler(Quorate::printFailure);
+  }
+
+  /** A class path that was written for preview 6 or earlier need not have the structures. */
+  private static boolean hasStructures() {
+    return Quorate.class.getClassLoader().getResource("io/quorate/structures/Structures.class")
+        != null;
   }
 
   private static int printWrongUsage(ParameterException wrong, String[] args) {
