@@ -287,6 +287,7 @@ final class GuardedConnection implements AutoCloseable {
     private final StatementCache.Prepared prepared;
     private @Nullable ResultSet rows;
     private boolean isReusable = true;
+    private boolean hasOwnKeys;
 
     PreparedGuard(StatementCache.Prepared prepared) {
       super(PreparedStatement.class, prepared.statement(), root);
@@ -302,6 +303,10 @@ final class GuardedConnection implements AutoCloseable {
         PreparedStatement unused = db.prepareStatement(prepared.sql().text());
         open.add(new Guard(Statement.class, unused, this));
         return unused.getMetaData();
+      } else if (name.equals("getGeneratedKeys") && !hasOwnKeys) {
+        Statement unused = db.createStatement(); // A used one has the closed keys of its last use.
+        open.add(new Guard(Statement.class, unused, this));
+        return unused.getGeneratedKeys();
       } else if (!name.startsWith("execute")) {
         return super.call(method, arguments);
       }
@@ -309,6 +314,8 @@ final class GuardedConnection implements AutoCloseable {
         Object result = interceptor.execute(prepared.sql(), () -> forward(method, arguments));
         if (result instanceof ResultSet opened) {
           rows = opened;
+        } else if (!name.endsWith("Batch")) {
+          hasOwnKeys = prepared.sql().canInsert();
         }
         return result;
       } catch (SQLException e) {
