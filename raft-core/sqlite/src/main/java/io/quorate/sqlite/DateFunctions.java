@@ -70,11 +70,8 @@ final class DateFunctions implements AutoCloseable {
 
   /** Notes the functions in the definition of an index, or in the generated columns of a table. */
   void noteIndexes(SqlStatement sql) {
-    int end = sql.isAt(1, "INDEX") || sql.isAt(1, "UNIQUE") ? sql.size() : 0;
-    for (int i = 0; i < sql.size(); i++) {
-      if (i >= end && sql.isAt(i, "AS", "(")) {
-        end = sql.closing(i + 1);
-      } else if (i < end && NAMES.contains(sql.name(i)) && sql.isAt(i + 1, "(")) {
+    for (int i : sql.placesInKeys()) {
+      if (NAMES.contains(sql.name(i)) && sql.isAt(i + 1, "(")) {
         indexed.add(sql.name(i));
       }
     }

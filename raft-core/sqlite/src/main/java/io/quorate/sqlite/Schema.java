@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The checks around a change of the schema, and the upkeep of all that depends on the schema. */
 final class Schema {
+  private static final String DEFINITIONS =
+      "SELECT sql FROM sqlite_schema WHERE type IN ('table', 'index') AND sql NOT NULL";
+
   private final Connection db;
   private final RowDigest rows;
   private final DateFunctions dates;
@@ -53,6 +56,7 @@ final class Schema {
     if (sql.isAt(0, "DROP", "TABLE")) {
       requireUnreferenced(sql.target());
     } else if (sql.isAt(0, "ALTER")) {
+      requireSameKeys(sql);
       rows.unwatch(sql.target()); // SQLite would not drop a column that a trigger uses.
     }
     if (!sql.isAt(0, "CREATE", "TABLE")) {
@@ -120,9 +124,33 @@ final class Schema {
 
   private void findIndexedDates() throws SQLException {
     dates.forgetIndexes();
-    for (String definition : Sqlite.column(
-        db, "SELECT sql FROM sqlite_schema WHERE type IN ('table', 'index') AND sql NOT NULL")) {
+    for (String definition : Sqlite.column(db, DEFINITIONS)) {
       Tokenizer.split(definition).forEach(dates::noteIndexes);
+    }
+  }
+
+  /**
+   * Refuses a new column that would corrupt an index. SQLite takes an unknown name in double quotes
+   * for a text, until a column has that name.
+   */
+  private void requireSameKeys(SqlStatement alter) throws SQLException {
+    int verb = alter.placeOfTarget() + 1;
+    String column = alter.name(alter.isAt(verb + 1, "COLUMN") ? verb + 2 : verb + 1);
+    if (!alter.isAt(verb, "ADD")
+        || Sqlite.exists(
+            db, "pragma_table_xinfo(?) WHERE name = ? COLLATE NOCASE", alter.target(), column)) {
+      return;
+    }
+    for (String definition :
+        Sqlite.column(db, DEFINITIONS + " AND tbl_name = ? COLLATE NOCASE", alter.target())) {
+      SqlStatement sql = Tokenizer.split(definition).get(0);
+      if (sql.placesInKeys().stream()
+          .anyMatch(i -> sql.isQuotedAsColumn(i) && sql.name(i).equals(column))) {
+        throw new Refusal(
+            "the new column " + column,
+            sql.target()
+                + " has that name in double quotes, as a text. Drop that index or generated column first");
+      }
     }
   }
 

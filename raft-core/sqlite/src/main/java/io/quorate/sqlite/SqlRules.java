@@ -24,6 +24,27 @@ enum SqlRules {
   private static final Set<String> LOCAL_TABLES =
       Set.of("DBSTAT", "SQLITE_STAT1", "SQLITE_STAT4", "SQLITE_TEMP_SCHEMA", "SQLITE_TEMP_MASTER");
 
+  /**
+   * The driver's additions to SQLite that ignore its limits, recurse once for each row, or read
+   * past the end of a malformed text.
+   */
+  private static final Set<String> UNSAFE_FUNCTIONS = Set.of(
+      "MEDIAN",
+      "MODE",
+      "LOWER_QUARTILE",
+      "UPPER_QUARTILE",
+      "REPLICATE",
+      "PADL",
+      "PADR",
+      "PADC",
+      "CHARINDEX",
+      "LEFTSTR",
+      "RIGHTSTR",
+      "REVERSE",
+      "PROPER",
+      "STRFILTER",
+      "DIFFERENCE");
+
   List<SqlStatement> checkScript(String script) throws Refusal {
     List<SqlStatement> statements = Tokenizer.split(script);
     for (SqlStatement sql : statements) {
@@ -143,6 +164,11 @@ enum SqlRules {
             || sql.isAt(place - 2, "RAISE", "("))) {
       throw new Refusal("ROLLBACK on a conflict", "it would undo other commands too. Use ABORT");
     }
+    if (sql.isAt(place, "UPDATE", "OR", "REPLACE")) {
+      throw new Refusal(
+          "UPDATE OR REPLACE",
+          "with the action of a foreign key, it can corrupt an index on every server. Delete the other row first");
+    }
     if (sql.isAt(place, "DEFERRABLE", "INITIALLY", "DEFERRED") && !sql.isAt(place - 1, "NOT")) {
       throw new Refusal(
           "a deferred foreign key",
@@ -153,13 +179,17 @@ enum SqlRules {
   private void checkName(SqlStatement sql, int place) throws Refusal {
     String name = sql.name(place);
     boolean isCall = sql.isAt(place + 1, "(");
-    boolean isTable = isCall || sql.isAt(place - 1, "FROM") || sql.isAt(place - 1, "JOIN");
     if (name.startsWith("QUORATE_")) {
       throw new Refusal(name, "names that begin with quorate_ are reserved. Use another name");
-    } else if (LOCAL_TABLES.contains(name) && (isTable || name.startsWith("SQLITE_"))) {
+    } else if (LOCAL_TABLES.contains(name)
+        && (isCall || sql.isSource(place) || name.startsWith("SQLITE_"))) {
       throw new Refusal(name + " in a command", "it can differ between servers. Use it in a read");
-    } else if (name.startsWith("PRAGMA_") && isTable) {
+    } else if (name.startsWith("PRAGMA_") && (isCall || sql.isSource(place))) {
       checkPragma(name.substring("PRAGMA_".length()));
+    } else if (UNSAFE_FUNCTIONS.contains(name) && sql.isFunction(place)) {
+      throw new Refusal(
+          name + "() in a command",
+          "some input makes this function of the driver stop every server. Use substr, instr, printf or Java");
     } else if (isCall && DateFunctions.NAMES.contains(name)) {
       checkModifiers(sql, place + 1);
     }

@@ -3,6 +3,7 @@ package io.quorate.sqlite;
 
 import io.quorate.sqlite.Tokenizer.Kind;
 import io.quorate.sqlite.Tokenizer.Token;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -28,6 +29,11 @@ record SqlStatement(String text, List<Token> tokens) {
       "FAIL",
       "IGNORE",
       "REPLACE");
+
+  private static final Set<String> BEFORE_COLUMN_LIST =
+      Set.of(".", "TABLE", "VIEW", "EXISTS", "INTO", "AS", "REFERENCES");
+  private static final Set<String> BEFORE_LIST =
+      Set.of("FROM", "SELECT", "BY", "SET", "RETURNING", "(");
 
   int size() {
     return tokens.size();
@@ -66,6 +72,57 @@ record SqlStatement(String text, List<Token> tokens) {
       }
     }
     return true;
+  }
+
+  /** Returns whether this name is called, and is not a table before the list of its columns. */
+  boolean isFunction(int place) {
+    if (!isAt(place + 1, "(")
+        || BEFORE_COLUMN_LIST.contains(keyword(place - 1))
+        || (createsIndex() && isAt(place - 1, "ON"))) {
+      return false;
+    }
+    int next = closing(place + 1) + 1;
+    return !isAt(next, "AS", "(")
+        && !isAt(next, "AS", "MATERIALIZED", "(")
+        && !isAt(next, "AS", "NOT");
+  }
+
+  /** Returns whether this name is an item of a FROM clause. */
+  boolean isSource(int place) {
+    int before = isAt(place - 1, ".") ? place - 3 : place - 1;
+    if (isAt(before, ",")) {
+      for (int depth = 0;
+          before > 0 && (depth > 0 || !BEFORE_LIST.contains(keyword(before)));
+          before--) {
+        depth += isAt(before, ")") ? 1 : isAt(before, "(") ? -1 : 0;
+      }
+    }
+    return isAt(before, "JOIN") || (isAt(before, "FROM") && !isAt(before - 1, "DISTINCT"));
+  }
+
+  private boolean createsIndex() {
+    return isAt(0, "CREATE", "INDEX") || isAt(0, "CREATE", "UNIQUE");
+  }
+
+  /** Returns the places in the expressions of an index, or in the generated columns of a table. */
+  List<Integer> placesInKeys() {
+    List<Integer> places = new ArrayList<>();
+    for (int i = 0, end = 0; i < size(); i++) {
+      if (i < end) {
+        places.add(i);
+      } else if (createsIndex() && isAt(i, "(")) {
+        end = size();
+      } else if (isAt(i, "AS", "(")) {
+        end = closing(i + 1);
+      }
+    }
+    return places;
+  }
+
+  boolean isQuotedAsColumn(int place) {
+    return token(place).kind() == Kind.QUOTED_NAME
+        && !isAt(place + 1, ".")
+        && !isAt(place + 1, "(");
   }
 
   boolean canInsert() {

@@ -9,6 +9,7 @@ import io.quorate.RaftNode;
 import io.quorate.Recovery;
 import io.quorate.StateDirectory;
 import io.quorate.StatePosition;
+import io.quorate.TimedStateMachine;
 import io.quorate.backup.Backup;
 import io.quorate.model.GroupId;
 import java.io.IOException;
@@ -92,6 +93,10 @@ public abstract class SqliteStateMachine<C, R> implements DurableStateMachine<C,
 
   /** Creates or opens the database, with or without a digest. */
   protected SqliteStateMachine(Path directory, Digest digest) throws IOException {
+    if (this instanceof TimedStateMachine) {
+      throw new IllegalStateException(
+          "a SqliteStateMachine cannot be a TimedStateMachine, because onTime has no connection. Propose a command that deletes what has expired");
+    }
     this.digest = requireNonNull(digest, "digest");
     files = StateDirectory.open(directory);
     file = files.current().resolve(Sqlite.FILE);

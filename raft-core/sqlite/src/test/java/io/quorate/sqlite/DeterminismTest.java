@@ -2,11 +2,16 @@
 package io.quorate.sqlite;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.Entry;
 import io.quorate.StateMachine;
+import io.quorate.TimedStateMachine;
+import java.io.IOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -84,6 +89,47 @@ class DeterminismTest extends WithDatabase {
       restart();
     }
     assertThat(db.query("SELECT * FROM pragma_integrity_check")).isEqualTo("ok");
+  }
+
+  @Test
+  void aNewColumnNeverChangesTheKeysOfAnIndex() {
+    db.run(
+        "CREATE TABLE t (a, b AS (a || \"c\"), p REFERENCES parent (\"id\"))",
+        "CREATE INDEX \"i\" ON \"t\" (\"b\") WHERE \"t\".a <> \"gone\"");
+    assertRefused("ALTER TABLE t ADD gone");
+    assertRefused("ALTER TABLE main.T ADD COLUMN C");
+    assertFails("duplicate column", sql -> Scripts.execute(sql, "ALTER TABLE t ADD b"));
+    assertThat(db.run("ALTER TABLE t ADD id", "ALTER TABLE t ADD i", "ALTER TABLE t ADD t"))
+        .isEmpty();
+  }
+
+  @Test
+  void timersAreRefusedBecauseTheirReadsWouldSeeTheBatches() {
+    class Timed extends SqliteStateMachine<String, String>
+        implements TimedStateMachine<String, String> {
+      Timed() throws IOException {
+        super(home.resolve("timed"));
+      }
+
+      @Override
+      protected String apply(Connection sql, Entry<String> entry) {
+        return "";
+      }
+
+      @Override
+      protected String onViolation(String command, SQLException violation) {
+        return "";
+      }
+
+      @Override
+      public Instant nextDeadline() {
+        return Instant.EPOCH;
+      }
+
+      @Override
+      public void onTime(Instant now) {}
+    }
+    assertThatThrownBy(Timed::new).hasMessageContaining("TimedStateMachine");
   }
 
   @Test

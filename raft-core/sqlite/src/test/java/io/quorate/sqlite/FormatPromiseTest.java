@@ -45,7 +45,14 @@ class FormatPromiseTest extends WithDatabase {
     PRAGMA temp.user_version = 1
     PRAGMA page_count
     SELECT * FROM pragma_database_list
+    SELECT file FROM child, (SELECT 1), pragma_database_list
+    SELECT * FROM main.pragma_schema_version
     SELECT * FROM dbstat
+    SELECT * FROM child JOIN parent ON 1, dbstat
+    SELECT lower_quartile(id) FROM parent
+    SELECT * FROM parent JOIN child ON padl(name, 3)
+    CREATE TABLE t (a DEFAULT (replicate('a', 2)))
+    UPDATE OR REPLACE parent SET name = 'b'
     DELETE FROM sqlite_stat1
     SELECT * FROM quorate_state
     DROP TABLE 'quorate_state'
@@ -62,6 +69,10 @@ class FormatPromiseTest extends WithDatabase {
           p REFERENCES parent NOT DEFERRABLE INITIALLY DEFERRED, q REFERENCES parent DEFERRABLE);
         INSERT INTO temp (begin) VALUES ('; COMMIT; INSERT OR ROLLBACK'), ('quorate_state'); -- ; VACUUM
         REINDEX; ANALYZE; PRAGMA application_id = 1; PRAGMA main.table_info(temp);;
+        CREATE TABLE IF NOT EXISTS mode (median PRIMARY KEY REFERENCES mode (median));
+        CREATE INDEX reverse ON mode (median); CREATE VIEW proper (a) AS SELECT 1;
+        WITH difference (a) AS (SELECT 1) INSERT INTO mode (median) SELECT a FROM difference;
+        SELECT (SELECT 1 FROM mode), pragma_note FROM temp ORDER BY utc, dbstat;
         SELECT temp.begin, date(0, utc) FROM temp WHERE deferred OR rollback
         """))).isEqualTo("true");
   }
