@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
@@ -67,23 +66,7 @@ class MutantTableTest {
   @DisplayName("the summary in mutant-results.txt agrees with the table below it")
   void summary() throws IOException {
     List<String> file = Files.readAllLines(MODULE.resolve("src/test/resources/mutant-results.txt"));
-    Map<Mutant, String> rows = new LinkedHashMap<>();
-    for (Mutant mutant : mutants) {
-      file.stream()
-          .filter(line -> line.startsWith(mutant.name() + " "))
-          .forEach(row -> rows.put(mutant, row));
-    }
-    ResultTable table = new ResultTable(List.copyOf(rows.keySet()));
-    rows.forEach((mutant, row) -> {
-      String[] cells = row.split(" +", -1);
-      for (Layer layer : Layer.values()) {
-        String cell = cells[1 + List.of(Layer.values()).indexOf(layer)];
-        if (cell.matches("found|missed")) {
-          table.put(mutant, layer, new SearchResult(cell.equals("found"), "", 0, 0));
-        }
-      }
-    });
-
+    ResultTable table = ResultTable.read(file, mutants);
     assertThat(file).containsExactlyInAnyOrderElementsOf(table.lines());
   }
 

@@ -22,7 +22,7 @@ import java.util.concurrent.Future;
  * {@code mutant-results.txt}. Run it in the directory {@code raft-core} or in its parent.
  *
  * <ul>
- *   <li>{@code --only NAME,NAME} searches only for these mutants, and does not write the results.
+ *   <li>{@code --only NAME,NAME} searches only for these mutants, and updates only their rows.
  *   <li>{@code --layers scenarios,model,unit_tests,simulation} uses only these layers. The default
  *       is all.
  *   <li>{@code --first} leaves a mutant once a layer has found it, and does not write the results.
@@ -116,8 +116,12 @@ final class MutantsMain {
     return report(results);
   }
 
+  private List<Mutant> allMutants() throws IOException {
+    return MutantTable.read(module.resolve("src/test/resources/mutants.txt"));
+  }
+
   private List<Mutant> selectedMutants() throws IOException {
-    List<Mutant> all = MutantTable.read(module.resolve("src/test/resources/mutants.txt"));
+    List<Mutant> all = allMutants();
     for (String name : only) {
       if (all.stream().noneMatch(mutant -> mutant.name().equals(name))) {
         throw new IllegalArgumentException("unknown mutant " + name);
@@ -161,10 +165,16 @@ final class MutantsMain {
   private boolean report(ResultTable results) throws IOException {
     out.println(results.summary());
     results.notFound().forEach(name -> out.println("NOT FOUND: " + name));
-    if (firstOnly || !only.isEmpty()) {
+    Path file = module.resolve("src/test/resources/mutant-results.txt");
+    if (firstOnly) {
+      return results.notFound().isEmpty();
+    } else if (!only.isEmpty()) {
+      ResultTable all = ResultTable.read(Files.readAllLines(file), allMutants());
+      all.update(results);
+      Files.write(file, all.lines());
       return results.notFound().isEmpty();
     }
-    Files.write(module.resolve("src/test/resources/mutant-results.txt"), results.lines());
+    Files.write(file, results.lines());
     return results.notFound().isEmpty()
         && results.foundBy(Layer.SIMULATION) >= MIN_FOUND_BY_SIMULATION * results.size();
   }

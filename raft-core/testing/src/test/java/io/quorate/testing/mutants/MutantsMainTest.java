@@ -27,6 +27,7 @@ class MutantsMainTest {
   void saveOneResult() throws IOException {
     write("src/main/java/io/quorate/Rule.java", "right");
     write("src/test/resources/mutants.txt", mutant("found") + mutant("missed"));
+    write("src/test/resources/mutant-results.txt", "missed ? missed . ?");
     new SavedResults(new Sources(module).target().resolve("results"))
         .save("found", Layer.SCENARIOS, "wrong", new SearchResult(true, "", 0, 0));
   }
@@ -51,6 +52,15 @@ class MutantsMainTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> reportOnly("found,fuond"))
         .withMessage("unknown mutant fuond");
+  }
+
+  @Test
+  @DisplayName("--only writes the rows of the named mutants, and keeps the others")
+  void updatesRows() throws Exception {
+    reportOnly("found");
+    assertThat(module.resolve("src/test/resources/mutant-results.txt"))
+        .content()
+        .containsIgnoringWhitespaces("missed ? missed . ?", "found found ? . ?");
   }
 
   private boolean reportOnly(String names) throws IOException, InterruptedException {

@@ -24,6 +24,34 @@ final class ResultTable {
     mutants.forEach(mutant -> rows.put(mutant, new EnumMap<>(Layer.class)));
   }
 
+  /** Reads the rows of these mutants from the lines of {@code mutant-results.txt}. */
+  static ResultTable read(List<String> file, List<Mutant> mutants) {
+    Map<Mutant, String> rows = new LinkedHashMap<>();
+    for (Mutant mutant : mutants) {
+      file.stream()
+          .filter(line -> line.startsWith(mutant.name() + " "))
+          .forEach(row -> rows.put(mutant, row));
+    }
+    ResultTable table = new ResultTable(List.copyOf(rows.keySet()));
+    rows.forEach((mutant, row) -> {
+      String[] cells = row.split(" +", -1);
+      for (Layer layer : Layer.values()) {
+        String cell = cells[1 + List.of(Layer.values()).indexOf(layer)];
+        if (cell.matches("found|missed")) {
+          table.put(mutant, layer, new SearchResult(cell.equals("found"), "", 0, 0));
+        }
+      }
+    });
+
+    return table;
+  }
+
+  /** Takes the results of a later search, and keeps those of other mutants and layers. */
+  void update(ResultTable later) {
+    later.rows.forEach((mutant, cells) ->
+        rows.computeIfAbsent(mutant, any -> new EnumMap<>(Layer.class)).putAll(cells));
+  }
+
   synchronized void put(Mutant mutant, Layer layer, SearchResult result) {
     cells(mutant).put(layer, result);
   }
