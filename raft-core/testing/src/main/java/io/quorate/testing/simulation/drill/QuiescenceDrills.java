@@ -110,10 +110,14 @@ final class QuiescenceDrills<C, R, S extends StateMachine<C, R>> {
     awaitQuiescence();
     RaftStatus before = cluster.leader().node().status();
     long sent = sentWithoutNotices();
+    long notices = world.network().noticesSent(group.id());
     boolean mayWake = cluster.mayTimerFireWithin(QUIESCENT_TIMEOUTS * timeout);
     world.runFor(QUIESCENT_TIMEOUTS * timeout);
     cluster.requireSameLeader(before, "although the group was quiescent");
     if (sentWithoutNotices() == sent || mayWake) {
+      if (world.network().noticesSent(group.id()) > notices) {
+        requireEndOfNotices(before);
+      }
       return;
     }
     if (!mayKeysBegin || !cluster.haveKeysBegunSince(before)) {
@@ -130,6 +134,18 @@ final class QuiescenceDrills<C, R, S extends StateMachine<C, R>> {
    */
   private long sentWithoutNotices() {
     return sent() - world.network().noticesSent(group.id());
+  }
+
+  private void requireEndOfNotices(RaftStatus before) {
+    long trailing = TimeUnit.SECONDS.toNanos(3);
+    world.runFor(trailing);
+    long notices = world.network().noticesSent(group.id());
+    world.runFor(trailing);
+    if (world.network().noticesSent(group.id()) > notices
+        && cluster.leader().node().status().lastIndex() == before.lastIndex()) {
+      throw new InvariantViolation(
+          Property.RESOURCES, "a quiescent group keeps sending extension messages");
+    }
   }
 
   /** Waits until the group is quiescent, unless its timers keep it awake. */
