@@ -76,24 +76,25 @@ class SimulationTest {
 
   @ParameterizedTest
   @Tag("slow")
-  @DisplayName("a seed that needs a rare order of events passes")
+  @DisplayName("a seed that once failed in a rare order of events passes")
   @ValueSource(
       longs = {
         700_153, // The plan damages the disk of one of two seeds before they have a configuration.
         3_000_783, // A removed server without pre-votes never lets the group rest.
         3_002_926, // An upgraded seed begins with a version that a later learner lacks.
+        4_189_372, // The plan damages the disks of several seeds before their first commit.
+        4_208_711, // An older snapshot arrives while the leader postpones a compaction.
+        4_227_840, // A learner fills its disk with copied entries, which the leader compacts.
+        4_228_131, // A further group begins with a version that one of its seeds lacks later.
+        4_315_587, // A removed server ends each term before a full follower gets its snapshot.
+        4_197_431, // The entry that switches the keys on wakes a quiescent group.
+        // These seeds found the named cases, but their runs no longer meet them.
         3_003_305, // A removed server keeps a configuration that needs the only seed.
         4_180_771, // A witness leads, and the only other running voter needs a repair.
         4_181_123, // The keys are not on yet when a forced configuration gets a new member.
-        4_189_372, // The plan damages the disks of several seeds before their first commit.
         4_205_199, // The source of a learner that copies has compacted the next entry.
-        4_208_711, // An older snapshot arrives while the leader postpones a compaction.
         4_216_091, // The keys begin just before a request that waits for them times out.
-        4_227_840, // A learner fills its disk with copied entries, which the leader compacts.
-        4_228_131, // A further group begins with a version that one of its seeds lacks later.
         4_264_220, // A read on an executor begins after the state machine has failed in a batch.
-        4_315_587, // A removed server ends each term before a full follower gets its snapshot.
-        4_197_431 // The entry that switches the keys on wakes a quiescent group.
       })
   void rareSeed(long seed) {
     // The features about load would change that order.
