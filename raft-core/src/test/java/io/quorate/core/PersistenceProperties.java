@@ -6,10 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.api.CoreOptions;
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.InitialState;
+import io.quorate.message.AppendEntriesResponse;
+import io.quorate.message.AppendEntriesResponse.Accepted;
+import io.quorate.message.FollowerReport;
 import io.quorate.message.Message;
 import io.quorate.message.RequestVoteResponse;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
+import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;
 import io.quorate.model.GroupId;
 import io.quorate.model.HardState;
@@ -17,6 +21,7 @@ import io.quorate.model.LogEntry;
 import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
 import io.quorate.model.RecoveredLog;
+import io.quorate.model.SnapshotMetadata;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -235,5 +240,45 @@ class PersistenceProperties {
     assertThat(run.state.persistence.next(run.state))
         .as("a write without any content")
         .isNull();
+  }
+
+  @Property(seed = "1", edgeCases = EdgeCasesMode.NONE)
+  @Label(
+      "a truncation or a snapshot takes back the acknowledgements of the entries that it removes")
+  void acknowledgesNoRemovedEntry(
+      @ForAll("steps") List<Step> steps, @ForAll int place, @ForAll boolean installs) {
+    Run run = new Run();
+    steps.forEach(run::step);
+    run.append();
+    NodeState state = run.state;
+    long last = state.log.lastIndex();
+    long index = last - Math.floorMod(place, last - state.commitIndex);
+    long kept = installs ? index : index - 1;
+    List<Message> expected = new ArrayList<>(run.waiting);
+    for (long match = 1; match <= last; match++) {
+      Message accepted = new AppendEntriesResponse(
+          LogId.FIRST, SELF, OTHER, 1, 1, 0, new Accepted(match), 0, FollowerReport.NONE);
+      state.persistence.promise(accepted);
+      if (match <= kept) {
+        expected.add(accepted);
+      }
+    }
+
+    state.enterTerm(state.currentTerm + 2);
+    if (installs) {
+      SnapshotMetadata snapshot =
+          new SnapshotMetadata(new EntryId(index, state.currentTerm), state.configuration(), 0);
+      state.log.install(snapshot);
+      state.persistence.install(snapshot);
+    } else {
+      state.log.truncateFrom(index);
+      state.persistence.truncate(index);
+    }
+
+    run.writes.forEach(write -> state.persistence.onPersisted(write.persist.sequence()));
+    assertThat(state.persistence.durableIndex()).isLessThan(index);
+    assertThat(state.persistence.next(state))
+        .extracting(Effect.Persist::thenSend)
+        .isEqualTo(expected);
   }
 }

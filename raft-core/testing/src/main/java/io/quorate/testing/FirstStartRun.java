@@ -13,8 +13,10 @@ import io.quorate.runtime.start.StartMode;
 import io.quorate.testing.simulation.network.SimulatedNetwork;
 import io.quorate.testing.simulation.time.VirtualTime;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -25,7 +27,7 @@ import java.util.function.BooleanSupplier;
  * The first start of one cluster, in which only the seed decides about order, delays and faults.
  * The servers start, crash and restart during half a minute of virtual time. In some runs, one of
  * them loses its disk. Meanwhile, clients send commands to all servers. In some runs, the servers
- * support several versions of the commands.
+ * support several versions of the commands, or one of them first starts with other seeds.
  */
 final class FirstStartRun implements AutoCloseable {
   private static final long CHAOS_MILLIS = 30_000;
@@ -39,6 +41,9 @@ final class FirstStartRun implements AutoCloseable {
   private final Set<NodeId> running = new HashSet<>();
   private final List<CompletableFuture<?>> commands = new ArrayList<>();
   private boolean hasLostDisk;
+
+  /** Seeds that a server names until its first crash. */
+  private final Map<NodeId, StartMode> wrongSeeds = new HashMap<>();
 
   FirstStartRun(long seed) {
     random = new SplittableRandom(seed);
@@ -57,6 +62,13 @@ final class FirstStartRun implements AutoCloseable {
       installLaterReleases(2 + (int) (seed % 3));
     }
     startMode = new StartMode.Seeds(ClusterConfiguration.ofVoters(servers.ids()));
+    if (seed % 5 == 0 && size > 2) {
+      List<NodeId> fewer = new ArrayList<>(servers.ids());
+      fewer.remove(random.nextInt(size));
+      wrongSeeds.put(
+          servers.ids().get(random.nextInt(size)),
+          new StartMode.Seeds(ClusterConfiguration.ofVoters(fewer)));
+    }
   }
 
   /** Installs releases that support at least this version of the commands. One supports no more. */
@@ -140,12 +152,15 @@ final class FirstStartRun implements AutoCloseable {
 
   private void start(NodeId id) {
     if (running.add(id)) {
-      servers.start(id, startMode);
+      servers.start(id, wrongSeeds.getOrDefault(id, startMode));
     }
   }
 
   private void crash(NodeId id, boolean losesDisk) {
     if (running.remove(id)) {
+      if (wrongSeeds.remove(id) != null && servers.leader().isPresent()) {
+        throw new AssertionError("servers with different seeds have formed a cluster: " + this);
+      }
       servers.crash(id);
       if (losesDisk && !hasLostDisk && servers.ids().size() > 2) {
         hasLostDisk = true;

@@ -7,9 +7,13 @@ import io.quorate.StateMachine;
 import io.quorate.core.api.FailedCommandAdvice;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.Finding;
+import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
+import io.quorate.testing.invariant.InvariantViolation;
+import io.quorate.testing.invariant.Property;
 import io.quorate.testing.simulation.machine.CannotApplyException;
 import io.quorate.testing.simulation.machine.Incarnation;
+import io.quorate.testing.simulation.plan.RunFeature;
 import io.quorate.testing.simulation.run.Database;
 import io.quorate.testing.simulation.world.Group;
 import io.quorate.testing.simulation.world.Server;
@@ -52,6 +56,9 @@ final class CommandOperator<C, R, S extends StateMachine<C, R>> {
       }
     }
     startVotersThatWitnessNeeds();
+    if (world.settings().has(RunFeature.REVERSALS) && group.id().equals(GroupId.FIRST)) {
+      world.servers().all().forEach(server -> world.servers().ifUp(server.id(), this::decideLate));
+    }
     Incarnation<C, R, S> leader = group.leader();
     if (leader != null && waitsInVain(leader)) {
       // This operator knows what the missing server has done, so its decision excuses no loss.
@@ -61,6 +68,20 @@ final class CommandOperator<C, R, S extends StateMachine<C, R>> {
           : CommandDecision.FAILED;
       world.say("*** the operator decides entry " + index + ": " + decision);
       CompletableFuture<?> unused = leader.node().decideCommand(index, decision);
+    }
+  }
+
+  /** Asks to undo an entry that is already applied. Every server must refuse that. */
+  private void decideLate(Incarnation<C, R, S> asked) {
+    long index = asked.node().status().lastApplied();
+    if (index > 0) {
+      CompletableFuture<?> unused = asked
+          .node()
+          .decideCommand(index, CommandDecision.FAILED)
+          .thenRun(() -> group.check(() -> {
+            throw new InvariantViolation(
+                Property.STATE_MACHINE_SAFETY, "an operator has undone the applied entry " + index);
+          }));
     }
   }
 

@@ -45,12 +45,14 @@ final class ForceDrill<C, R, S extends StateMachine<C, R>> {
   private final SimulatedServers<C, R, S> servers;
   private final RandomGenerator random;
   private final long timeout;
+  private boolean misnamesVoter;
 
   ForceDrill(World<C, R, S> world, RandomGenerator random) {
     this.world = world;
     this.servers = world.servers();
     this.random = random;
     this.timeout = world.settings().electionNanos();
+    this.misnamesVoter = world.settings().has(RunFeature.REVERSALS) && random.nextBoolean();
   }
 
   /** Returns the cluster that remains. */
@@ -159,10 +161,19 @@ final class ForceDrill<C, R, S extends StateMachine<C, R>> {
       }
     }
     requireRefused(requireNonNull(chosen), EntryId.NONE, survivors, "for another log than its own");
-    ClientResponse response = ask(
-        chosen,
-        new ClientRequest.ForceConfiguration(
-            chosen, requireNonNull(best).last(), survivors, List.of()));
+    EntryId last = requireNonNull(best).last();
+    requireRefused(chosen, last, servers.all().stream().map(Server::id).toList(), "on a majority");
+    if (misnamesVoter) {
+      // Nobody can be elected with this configuration, so the next attempt must correct it.
+      List<NodeId> wrong = List.of(chosen, servers.unusedId());
+      var mistake = new ClientRequest.ForceConfiguration(chosen, last, wrong, List.of());
+      misnamesVoter = ask(chosen, mistake).outcome() != Outcome.UNKNOWN;
+      // The correction has the same index and term as this entry, which no other server has got.
+      world.group().oracle().continueAfter(world.group().oracle().committed());
+      return "the operator has named " + wrong;
+    }
+    ClientResponse response =
+        ask(chosen, new ClientRequest.ForceConfiguration(chosen, last, survivors, List.of()));
     // The outcome is unknown if the election takes longer than the request.
     return response.outcome() == Outcome.DONE || response.outcome() == Outcome.UNKNOWN
         ? null

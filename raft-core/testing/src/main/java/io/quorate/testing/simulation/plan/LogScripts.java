@@ -38,7 +38,7 @@ final class LogScripts {
    * Adds a follower that falls behind until the others have compacted the entries it needs. Returns
    * the time when it is back.
    */
-  private long fallBehind() {
+  long fallBehind() {
     long time = draft.anyTime();
     NodeId server = draft.anyServer();
     draft.at(time, new Action.Partition(List.of(server)));

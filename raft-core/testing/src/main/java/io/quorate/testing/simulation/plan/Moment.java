@@ -19,5 +19,7 @@ public enum Moment {
   /** A leader reads entries from its disk for a follower that is behind. */
   LOADS,
   /** A server restores its state machine from a snapshot. */
-  RESTORES
+  RESTORES,
+  /** A follower asks the voters to support it against a slow leader. */
+  CHALLENGES
 }

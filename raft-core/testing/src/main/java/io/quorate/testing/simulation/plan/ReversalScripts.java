@@ -13,6 +13,10 @@ final class ReversalScripts {
       draft.repeat(2, () -> replaceUnwrittenEntries(draft));
     }
     draft.repeat(draft.times(0.5, 1), () -> cancelChange(draft));
+    draft.repeat(draft.times(0.5, 1), () -> outdateSnapshot(draft));
+    if (draft.settings().has(RunFeature.DATABASE_OUTAGES) && draft.settings().voters() >= 3) {
+      electWrongState(draft);
+    }
   }
 
   /**
@@ -48,5 +52,44 @@ final class ReversalScripts {
       draft.at(cancelled + draft.shortDelay(), new Action.Crash(victim, draft.keep()));
     }
     draft.repairAll(cancelled + draft.timeout());
+  }
+
+  /** A paused follower finds a repeated snapshot beside the messages of a later term. */
+  private static void outdateSnapshot(PlanDraft draft) {
+    long back = new LogScripts(draft).fallBehind();
+    draft.at(back - draft.timeout() / 4, new Action.Snapshot(Action.LEADER));
+    draft.at(back + 1, new Action.Weather(0, 0.9, 0.5, draft.timeout() / 10));
+    draft.atMoment(back, Moment.RESTORES, 0, new Action.Pause(Action.IT, draft.longDelay()));
+    draft.atMoment(back, Moment.RESTORES, 0, new Action.StepDown());
+    draft.repairAll(back + 3 * draft.timeout());
+  }
+
+  /**
+   * Only the leader applies a command, which the others then count as failed. It returns and is
+   * elected again, while no other server can take the snapshot that would repair its state.
+   */
+  private static void electWrongState(PlanDraft draft) {
+    long timeout = draft.timeout();
+    long time = Math.max(5 * timeout, Math.min(draft.anyTime(), draft.anyTime()));
+    long outage = 10 * timeout + draft.settings().maxApplyStallMillis() * PlanDraft.MILLI;
+    List<NodeId> voters = draft.settings().firstVoters();
+    NodeId wrong = voters.get(0);
+    draft.at(time - timeout, new Action.Transfer(wrong));
+    for (NodeId other : voters.subList(1, voters.size())) {
+      draft.at(time, new Action.StallMachine(other, timeout));
+      draft.at(time, new Action.DatabaseDown(other, outage, false));
+    }
+    draft.burst(time, 2, timeout / 4, wrong);
+    draft.at(time + timeout / 2, new Action.Crash(wrong, 1));
+    draft.at(time + 4 * timeout, new Action.RestartAll());
+    long back = time + 5 * timeout;
+    draft.at(back, new Action.StepDown());
+    for (int i = 0; i < 8; i++) {
+      draft.at(back + i * timeout / 5, new Action.Campaign(wrong));
+    }
+    if (!draft.settings().checkQuorum() || draft.chance(0.5)) {
+      draft.atMoment(back, Moment.ELECTED, 0, new Action.Partition(List.of(Action.IT)));
+    }
+    draft.repairAll(time + outage);
   }
 }

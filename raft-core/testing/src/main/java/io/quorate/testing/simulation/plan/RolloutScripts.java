@@ -84,7 +84,7 @@ final class RolloutScripts {
   }
 
   /** All servers get a new release before clients send commands that need it. */
-  private void upgrade() {
+  void upgrade() {
     long time = draft.anyTime();
     long pause = draft.someDelay();
     for (NodeId server : draft.servers()) {

@@ -103,11 +103,14 @@ public enum RunFeature {
   /** A leader's heartbeats arrive, but commands wait, so that its followers challenge it. */
   SLOW_LEADER(4, SlowLeaderScripts::draw),
 
-  /** Entries are replaced before they are written or by a fork, and changes are cancelled. */
+  /** Servers must take back work that they have begun, and operators make mistakes. */
   REVERSALS(4, ReversalScripts::draw),
 
   /** An operator keeps a joint configuration with priorities, while the network fails. */
   KEPT_JOINT(6),
+
+  /** During the faults, leaders raise the version of the commands once all members support it. */
+  AUTOMATIC_VERSION(8, draft -> new RolloutScripts(draft).upgrade()),
 
   // Only runs of the built-in workload have the following features; see isAboutLoad.
 

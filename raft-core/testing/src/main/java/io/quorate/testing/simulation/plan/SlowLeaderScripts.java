@@ -43,6 +43,9 @@ final class SlowLeaderScripts {
     SlowLeaderScripts scripts = new SlowLeaderScripts(draft);
     scripts.episode(FIRST_START * draft.timeout());
     draft.repeat(draft.times(0.5, 1), () -> scripts.episode(draft.anyTime()));
+    if (draft.settings().has(RunFeature.REVERSALS) && draft.settings().seed() % 2 == 1) {
+      scripts.recoverDuringChallenge((FIRST_START + 1) * draft.timeout() + scripts.late);
+    }
   }
 
   private void episode(long start) {
@@ -120,6 +123,20 @@ final class SlowLeaderScripts {
       draft.atMoment(
           from, Moment.CAMPAIGNS, delay, new Action.Crash(anyFirstVoter(), draft.keep()));
       draft.atMoment(from, Moment.CAMPAIGNS, delay + 1, new Action.RestartAll());
+    }
+  }
+
+  /** While its support travels, a challenger trusts the leader again or loses its vote. */
+  private void recoverDuringChallenge(long from) {
+    draft.atMoment(from, Moment.CHALLENGES, 0, new Action.Mend());
+    for (NodeId voter : draft.settings().firstVoters()) {
+      draft.atMoment(
+          from, Moment.CHALLENGES, 1, new Action.SlowLink(voter, Action.IT, timeout * 9 / 20));
+    }
+    draft.atMoment(from, Moment.CHALLENGES, 2, new Action.SlowLink(Action.LEADER, Action.IT, 1));
+    if (draft.chance(0.5)) {
+      draft.atMoment(
+          from, Moment.CHALLENGES, 2, draft.change().demoted(Action.IT).build());
     }
   }
 }

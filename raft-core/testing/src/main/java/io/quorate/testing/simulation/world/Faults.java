@@ -8,6 +8,7 @@ import io.quorate.spi.StoredSnapshot;
 import io.quorate.testing.simulation.network.SimulatedNetwork;
 import io.quorate.testing.simulation.network.ThrottledLink;
 import io.quorate.testing.simulation.plan.Action;
+import io.quorate.testing.simulation.plan.RunFeature;
 import io.quorate.testing.simulation.run.Database;
 import io.quorate.testing.simulation.run.Run;
 import io.quorate.testing.simulation.run.Tally;
@@ -30,9 +31,14 @@ final class Faults<C, R, S extends StateMachine<C, R>> {
   private final StaleLeaderDelays delays;
   private final Database database;
 
+  /** Time by which the other threads of a paused process resume before its core. */
+  private final long loopLagMicros;
+
   Faults(Run run, SimulatedServers<C, R, S> servers, SimulatedNetwork network) {
     this.time = run.time();
     this.tally = run.tally();
+    this.loopLagMicros =
+        run.settings().has(RunFeature.REVERSALS) ? run.settings().snapshotMicros() + 1 : 0;
     this.delays = run.delays();
     this.database = run.database();
     this.servers = servers;
@@ -133,7 +139,11 @@ final class Faults<C, R, S extends StateMachine<C, R>> {
     if (fault instanceof Action.Pause pause) {
       return servers.ifUp(pause.server(), incarnation -> {
         incarnation.workers().standStill(after(pause.micros()));
-        delays.paused(incarnation.node().id(), after(pause.micros()));
+        long end = after(pause.micros() + loopLagMicros);
+        if (loopLagMicros > 0) {
+          incarnation.workers().hang("loop", end);
+        }
+        delays.paused(incarnation.node().id(), end);
       });
     }
     if (fault instanceof Action.ClockRate rate) {

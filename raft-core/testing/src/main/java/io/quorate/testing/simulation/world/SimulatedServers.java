@@ -267,6 +267,8 @@ public final class SimulatedServers<C, R, S extends StateMachine<C, R>> {
     Server<C, R, S> server = new Server<>(id, clock, emptyDisk(id), startMode, config);
     if (mended) {
       server.upgrade(NEWEST_RELEASE);
+    } else if (settings.has(RunFeature.AUTOMATIC_VERSION)) {
+      server.configure(config.toBuilder().automaticVersion(true).build());
     }
     servers.put(id, server);
     start(server);

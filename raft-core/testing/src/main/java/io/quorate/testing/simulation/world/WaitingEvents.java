@@ -4,6 +4,7 @@ package io.quorate.testing.simulation.world;
 import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.Effect;
 import io.quorate.message.TimeoutNow;
+import io.quorate.message.WaitMessage;
 import io.quorate.model.EntryKind;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
@@ -70,6 +71,7 @@ final class WaitingEvents {
         now.role() == RaftRole.LEADER
             && effects.stream().anyMatch(effect -> isForFollower(effect, now));
       case RESTORES -> effects.stream().anyMatch(Effect.Restore.class::isInstance);
+      case CHALLENGES -> effects.stream().anyMatch(WaitingEvents::isChallenge);
     };
   }
 
@@ -81,6 +83,11 @@ final class WaitingEvents {
   private static boolean holdsConfiguration(Effect effect) {
     return effect instanceof Effect.Persist persist
         && persist.entries().stream().anyMatch(entry -> entry.kind() == EntryKind.CONFIGURATION);
+  }
+
+  private static boolean isChallenge(Effect effect) {
+    return effect instanceof Effect.SendCheck check
+        && WaitMessage.typeOf(check.message()) == WaitMessage.Signal.CHALLENGE;
   }
 
   private static boolean asksToCampaign(Effect effect) {
