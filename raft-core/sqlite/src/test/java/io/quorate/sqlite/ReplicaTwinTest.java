@@ -29,6 +29,10 @@ class ReplicaTwinTest {
     "CREATE TABLE p (id INTEGER PRIMARY KEY AUTOINCREMENT, a UNIQUE, b)",
     "CREATE TABLE c (a REFERENCES p (a) ON DELETE CASCADE ON UPDATE CASCADE, b CHECK (b < 40))",
     "CREATE TABLE w (a PRIMARY KEY, b NOT NULL) WITHOUT ROWID",
+    "CREATE INDEX pb ON p (b)",
+    "CREATE INDEX ca ON c (a DESC)",
+    "CREATE INDEX cb ON c (b)",
+    "ANALYZE",
     "WITH s(n) AS (VALUES (0) UNION SELECT n + 1 FROM s LIMIT 60) INSERT INTO p (a, b) SELECT n * 37 % 61, n / 20 FROM s",
     "INSERT INTO c SELECT a / 3, b FROM p",
     "INSERT INTO w SELECT a, b FROM p"
@@ -82,6 +86,7 @@ class ReplicaTwinTest {
       List.of(fresh, running, unhashed).forEach(db -> db.run(START));
       for (int i = 0; i < 150; i++) {
         fresh.commit();
+        unhashed.commit();
         if (random.nextInt(20) == 0) {
           running.commit();
           byte[] snapshot = FilesTest.bytesOf(running.snapshot(running.position()));
@@ -107,6 +112,11 @@ class ReplicaTwinTest {
     Read<?> command = sql -> {
       for (int i = 0; i < 6; i++) {
         seen.add(outcome(() -> use(sql, random)));
+      }
+      if (random.nextInt(15) == 0) { // Statistics of rows that are undone.
+        return Scripts.execute(
+            sql,
+            "UPDATE p SET b = 1\nDELETE FROM c WHERE a > 1\nANALYZE\nINSERT INTO w (a) VALUES (0)");
       }
       return random.nextInt(4) == 0 ? Scripts.execute(sql, "INSERT INTO w (a) VALUES (0)") : "";
     };
