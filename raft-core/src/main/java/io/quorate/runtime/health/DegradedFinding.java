@@ -12,14 +12,15 @@ import org.jspecify.annotations.Nullable;
 final class DegradedFinding {
   private static final int MIN_REQUESTS = 20;
   private static final int TIMEOUT_PERCENT = 10;
-  private static final long MIN_OBSERVED_NANOS = TimeUnit.SECONDS.toNanos(10);
+  private static final long MIN_OBSERVED_NANOS = TimeUnit.SECONDS.toNanos(25);
+  private static final long PAUSE_NOISE_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final int PAUSE_PERCENT = 33;
 
   private DegradedFinding() {}
 
   /** Returns the finding if too many requests time out, or null. */
   static @Nullable Finding ofTimeouts(NodeId self, RecentShare timeouts, long now) {
-    int percent = timeouts.lastingPercent(MIN_REQUESTS, now);
+    int percent = timeouts.lastingPercent(MIN_REQUESTS, 0, now);
     return percent < TIMEOUT_PERCENT
         ? null
         : new Finding(
@@ -32,7 +33,7 @@ final class DegradedFinding {
 
   /** Returns the finding if the process stands still for too much of the time, or null. */
   static @Nullable Finding ofPauses(NodeId self, RecentShare pauses, long now) {
-    int percent = pauses.lastingPercent(MIN_OBSERVED_NANOS, now);
+    int percent = pauses.lastingPercent(MIN_OBSERVED_NANOS, PAUSE_NOISE_NANOS, now);
     return percent < PAUSE_PERCENT
         ? null
         : new Finding(

@@ -11,7 +11,8 @@ import java.util.concurrent.TimeUnit;
  * Estimates for which share of the time the process stands still, by how often a timer is late. A
  * paused server sees no timeouts of remote clients, because their requests wait in its sockets.
  *
- * <p>The intervals are random. A fixed one would fall into step with the period of a CPU quota.
+ * <p>The intervals are random. A fixed one would fall into step with the period of a CPU quota. A
+ * pause does not shift the schedule, because that would bias the samples.
  */
 public final class PauseMonitor implements Workers.Handler<Runnable> {
   private static final long MIN_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -20,21 +21,19 @@ public final class PauseMonitor implements Workers.Handler<Runnable> {
   /** Delay that the scheduler of a machine that is merely busy seldom causes. */
   private static final long LATE_NANOS = TimeUnit.MILLISECONDS.toNanos(40);
 
-  /** Most that one pause counts, because a single long one is over when it is seen. */
-  private static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(3);
+  /** Most that one pause counts, which is the length of the window. */
+  private static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   private final Workers workers;
   private final RecentShare pauses;
   private final SplittableRandom random = new SplittableRandom(0);
-  private long ranAt;
   private long dueAt;
 
   /** Creates a monitor that adds the elapsed and the paused nanoseconds to this share. */
   public PauseMonitor(Workers workers, RecentShare pauses) {
     this.workers = workers;
     this.pauses = pauses;
-    this.ranAt = workers.nanoTime();
-    this.dueAt = ranAt;
+    this.dueAt = workers.nanoTime();
   }
 
   @Override
@@ -44,10 +43,12 @@ public final class PauseMonitor implements Workers.Handler<Runnable> {
 
   /** Notes that the timer runs, and returns its next deadline. */
   long sample(long now) {
-    long elapsed = Math.min(now - ranAt, MAX_PAUSE_NANOS);
-    pauses.add(elapsed, now - dueAt >= LATE_NANOS ? elapsed : 0, now);
-    ranAt = now;
-    dueAt = now + random.nextLong(MIN_INTERVAL_NANOS, MAX_INTERVAL_NANOS);
+    dueAt = Math.max(dueAt, now - MAX_PAUSE_NANOS);
+    while (dueAt <= now) {
+      long interval = random.nextLong(MIN_INTERVAL_NANOS, MAX_INTERVAL_NANOS);
+      pauses.add(interval, now - dueAt >= LATE_NANOS ? interval : 0, now);
+      dueAt += interval;
+    }
     return dueAt;
   }
 }

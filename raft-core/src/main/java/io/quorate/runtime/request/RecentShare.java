@@ -28,8 +28,10 @@ public final class RecentShare {
   /**
    * Returns the bad part in percent. It is 0 if there was only one short incident, or none for 15
    * seconds, or if the whole is less than the minimum.
+   *
+   * @param noise bad part of five seconds that is not yet an incident
    */
-  public synchronized int lastingPercent(long minimum, long now) {
+  public synchronized int lastingPercent(long minimum, long noise, long now) {
     advance(now);
     long sumOfAll = 0;
     long sumOfBad = 0;
@@ -38,7 +40,7 @@ public final class RecentShare {
     for (int age = 0; age < BUCKETS; age++) {
       sumOfAll += all[age];
       sumOfBad += bad[age];
-      if (bad[age] > 0) {
+      if (bad[age] > noise) {
         newest = Math.min(newest, age);
         oldest = age;
       }

@@ -2,6 +2,7 @@
 package io.quorate.runtime.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.quorate.model.NodeId;
 import io.quorate.runtime.SteppedWorkers;
@@ -40,18 +41,49 @@ class DegradedFindingTest {
     "700, 1000, true",
     "97, 100, true",
     "8000, 10000, true",
+    "6000, 12000, true",
+    "250, 1000, false",
     "0, 1000, false",
     "100, 1000, false",
     "30, 100, false",
     "25000, 100000, false"
   })
   void findsRepeatedPauses(long pauseMillis, long periodMillis, boolean isFound) {
+    long now = pause(pauseMillis, periodMillis, 35);
+
+    assertThat(DegradedFinding.ofPauses(A, share, now) != null).isEqualTo(isFound);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"700, 1000", "500, 1000", "1000, 5000", "5000, 10000"})
+  void estimatesTheShareOfPauses(long pauseMillis, long periodMillis) {
+    long now = pause(pauseMillis, periodMillis, 59);
+
+    assertThat((long) share.lastingPercent(1, 0, now))
+        .isCloseTo(100 * pauseMillis / periodMillis, within(7L));
+  }
+
+  @Test
+  void saysNothingAboutHalfAMinuteBeforeItHasPassed() {
+    assertThat(DegradedFinding.ofPauses(A, share, pause(700, 1000, 20))).isNull();
+  }
+
+  @Test
+  void aShortDelayDoesNotMakeOnePauseLast() {
+    long now = pause(25_000, 100_000, 40);
+    share.add(200 * MILLI, 200 * MILLI, now);
+
+    assertThat(DegradedFinding.ofPauses(A, share, now)).isNull();
+  }
+
+  /** Pauses a monitor at the start of each period, and returns the time at the end. */
+  private long pause(long pauseMillis, long periodMillis, int seconds) {
     PauseMonitor monitor = new PauseMonitor(new SteppedWorkers(), share);
     long now = 0;
-    while (now < 35 * SECOND) {
+    while (now < seconds * SECOND) {
       long due = monitor.sample(now);
       now = due + Math.max(0, pauseMillis * MILLI - due % (periodMillis * MILLI));
     }
-    assertThat(DegradedFinding.ofPauses(A, share, now) != null).isEqualTo(isFound);
+    return now;
   }
 }
