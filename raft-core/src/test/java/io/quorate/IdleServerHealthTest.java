@@ -87,7 +87,8 @@ class IdleServerHealthTest {
       leader(servers.sums(2, ids));
       change(removing, change -> change.remove(C));
       servers.await(() -> servers.get(C).health().findings().stream()
-          .anyMatch(finding -> finding.kind().equals("removed")));
+          .anyMatch(finding ->
+              finding.kind().equals("removed") && finding.advice().contains("no other group")));
       servers.await(() -> servers.get(C).health().ready());
       assertThat(removing.get(2).health().ready()).isFalse();
     }

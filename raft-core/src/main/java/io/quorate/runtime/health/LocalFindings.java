@@ -80,7 +80,7 @@ final class LocalFindings {
           FindingKind.REMOVED,
           status,
           status.self() + " has been removed from the cluster.",
-          "Stop it, or add it again.");
+          "Add it again, or stop it once no other group has it as a member.");
     } else if (leaderMissingFor >= patience) {
       return noMember == null
           ? noLeader(status, healthFacts, leaderMissingFor)

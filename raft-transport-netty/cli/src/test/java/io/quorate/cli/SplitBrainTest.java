@@ -8,12 +8,17 @@ import io.quorate.RaftStatus;
 import io.quorate.ServerReport;
 import io.quorate.cli.status.ClusterStatus;
 import io.quorate.cli.status.Diagnosis;
+import io.quorate.cli.status.GroupsStatus;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.Finding;
+import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
+import io.quorate.transport.netty.overview.Overview;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
@@ -99,6 +104,39 @@ class SplitBrainTest {
 
     assertThat(status.isHealthy()).isFalse();
     assertThat(status.toString()).contains("c does not answer this command (c:1 does not answer)");
+  }
+
+  @Test
+  @DisplayName("a server that one group has removed may still vote in another")
+  void removedFromOneGroup() {
+    Finding none = new Finding("no-leader", C, "c knows no leader.", "Start the missing servers.");
+    List<ServerReport> reports =
+        List.of(report(A, A, 2, List.of(A)), report(C, null, 2, ALL, none));
+
+    assertThat(Diagnosis.of(reports, Map.of()))
+        .singleElement()
+        .asString()
+        .contains("no other group");
+  }
+
+  @Test
+  @DisplayName("the summary counts a degraded group, which changes no exit code")
+  void degradedGroup() {
+    Finding degraded = new Finding("degraded", A, "a was paused.", "Look at it.");
+    Overview overview = new Overview(
+        new TreeMap<>(Map.of(GroupId.FIRST, List.of(report(A, A, 2, List.of(A), degraded)))),
+        new TreeMap<>(),
+        new TreeMap<>(),
+        new TreeMap<>(),
+        new TreeSet<>(),
+        List.of(),
+        List.of(),
+        new TreeMap<>(),
+        new TreeMap<>());
+    GroupsStatus status = new GroupsStatus(overview, false);
+
+    assertThat(status.toString()).contains("1 with problems").doesNotContain("No problems");
+    assertThat(status.isHealthy()).isTrue();
   }
 
   private static List<ServerReport> with(ServerReport first, List<ServerReport> others) {

@@ -165,7 +165,8 @@ public final class Diagnosis {
       if (!best.configuration().isMember(server)) {
         return advise(
             finding,
-            best.self() + " leads, and " + server + " is no member. Stop it, or add it again.");
+            best.self() + " leads, and " + server
+                + " is no member. Add it again, or stop it once no other group has it as a member.");
       }
       return isLinkReported(server) || has(NO_ANSWER, server)
           ? Optional.empty()

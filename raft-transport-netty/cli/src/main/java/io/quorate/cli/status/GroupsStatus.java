@@ -174,8 +174,14 @@ public final class GroupsStatus {
         counts.problems));
     List<String> lines = new ArrayList<>(List.of(table.toString()));
     int count = overview.groups().size();
+    Set<GroupId> affected = new TreeSet<>(unhealthy);
+    problems.forEach((problem, groups) -> {
+      if (FindingKind.DEGRADED.is(problem.kind)) {
+        affected.addAll(groups.keySet());
+      }
+    });
     lines.add(
-        count + (count == 1 ? " group, " : " groups, ") + unhealthy.size() + " with problems.");
+        count + (count == 1 ? " group, " : " groups, ") + affected.size() + " with problems.");
     for (SortedMap<GroupId, Finding> problem : problems.values()) {
       byWords(problem)
           .forEach((finding, groups) ->
@@ -203,10 +209,8 @@ public final class GroupsStatus {
       lines.add("The release of " + overview.older()
           + " cannot list groups, so groups that only these servers run are not shown.");
     }
-    boolean isDegraded =
-        problems.keySet().stream().anyMatch(one -> FindingKind.DEGRADED.is(one.kind));
     lines.add(
-        isHealthy() && !isDegraded
+        isHealthy() && affected.isEmpty()
             ? "No problems."
             : "--group N shows one group, and --json lists all numbers.");
     return String.join(System.lineSeparator(), lines);
