@@ -185,9 +185,12 @@ public final class ServiceMonitor {
       return 0;
     }
     long wait = waits.ofSlowestStep();
+    // Nobody repeats a lost message whose callers are gone. So its wait goes on only with further
+    // timeouts, or while the leader's server is late with its other answers too.
+    NodeId leader = core.leader();
+    long unproven = leader != null && contacts.mayBeLate(leader) ? 0 : now - timeouts.timedOutAt();
     for (AnswerWait answer : answers) {
-      // Nobody repeats a lost message whose callers are gone, so only further timeouts extend this.
-      wait = Math.max(wait, answer.measure(now, limits.timeout()) - (now - timeouts.timedOutAt()));
+      wait = Math.max(wait, answer.measure(now, limits.timeout()) - unproven);
     }
     return wait;
   }

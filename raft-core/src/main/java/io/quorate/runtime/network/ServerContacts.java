@@ -34,7 +34,7 @@ public final class ServerContacts {
     this.answersLate = answersLate;
   }
 
-  /** Returns whether a server's heartbeats may be old, so that its clock only seems behind. */
+  /** Returns whether a round trip to a server takes seconds, so that its messages may be old. */
   public boolean mayBeLate(NodeId server) {
     return answersLate.test(server);
   }

@@ -148,7 +148,10 @@ final class ForwardingWindow {
   @Nullable
   ForwardedMessage answeredBy(ProposeResponse answer) {
     long number = WireSentinels.unchained(answer.request());
-    if (number <= last) {
+    // A refusal behind a lost message is no progress.
+    boolean isBehindLoss =
+        answer.result() != ProposeResponse.Result.APPENDED && unanswered.lowerKey(number) != null;
+    if (number <= last && !isBehindLoss) {
       answers.onAnswered(number); // A higher number is of another series, or of an earlier process.
     }
     ForwardedMessage sent = unanswered.get(number);

@@ -172,6 +172,35 @@ class GrayFaultsTest {
         .doesNotContain("clock");
   }
 
+  @Test
+  @Tag("slow")
+  @DisplayName(
+      "a follower whose batches are lost is not ready, although single commands get refusals")
+  void lostBatches() {
+    Episode real = GrayRun.play(GrayPlan.draw(20059), new Timeline(Timeline.Detail.NOTHING))
+        .get(0);
+
+    assertThat(ServiceOracle.TIMEOUTS_REPORTED.judge(List.of(real))).isEqualTo(Verdict.HELD);
+    assertThat(real.dueProbes()).anyMatch(probe -> !probe.isReady(real.sick().get(0)));
+  }
+
+  @Test
+  @Tag("slow")
+  @DisplayName("one short timeout is enough in a rarely used group behind a congested link")
+  void rarelyUsedGroups() {
+    GrayPlan plan = new GrayPlan(
+        1,
+        new GrayFault(Kind.THIN_LINK, 10_000, Target.LEADER, Direction.OUT),
+        new GrayPlan.Shape(3, 30, GrayPlan.Leaders.TOGETHER),
+        new GrayPlan.Load(Routing.EVERY_SERVER, 10, 25, 20_000, 30),
+        GrayPlan.Calls.DEFAULT,
+        50,
+        1);
+    Episode real = playWithTimeout(plan, Routing.EVERY_SERVER, 1_000);
+
+    assertThat(ServiceOracle.OTHERS_SERVE.judge(List.of(real))).isEqualTo(Verdict.HELD);
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {500, 1_000})
   @Tag("slow")

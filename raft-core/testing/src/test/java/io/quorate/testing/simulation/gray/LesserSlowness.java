@@ -21,12 +21,10 @@ final class LesserSlowness {
         || plan.calls().timeout().toNanos() >= Episode.TIMEOUT) {
       return verdict;
     }
-    if (oracle == ServiceOracle.OTHERS_SERVE
-        && control(plan).stream().anyMatch(LesserSlowness::keepsSickLeader)) {
+    if (oracle == ServiceOracle.OTHERS_SERVE && servesWithSickLeader(control(plan))) {
       return Verdict.excused("short timeouts fail, and the leader also stays with the default one");
     }
-    if (oracle == ServiceOracle.SICK_NOT_READY
-        && !oracle.judge(control(plan)).equals(Verdict.HELD)) {
+    if (oracle == ServiceOracle.SICK_NOT_READY && mayStayReady(control(plan))) {
       return Verdict.excused(
           "short timeouts fail on a server that may stay ready with the default");
     }
@@ -39,6 +37,16 @@ final class LesserSlowness {
         plan.with(
             routing == Routing.ROAMING ? Routing.EVERY_SERVER : routing, GrayPlan.Calls.DEFAULT),
         new Timeline(Timeline.Detail.NOTHING));
+  }
+
+  private static boolean servesWithSickLeader(List<Episode> control) {
+    return ServiceOracle.OTHERS_SERVE.judge(control).result() != Verdict.Result.FAILED
+        && control.stream().anyMatch(LesserSlowness::keepsSickLeader);
+  }
+
+  private static boolean mayStayReady(List<Episode> control) {
+    Verdict.Result result = ServiceOracle.SICK_NOT_READY.judge(control).result();
+    return result != Verdict.Result.HELD && result != Verdict.Result.FAILED;
   }
 
   private static boolean keepsSickLeader(Episode control) {
