@@ -63,6 +63,9 @@ public final class ServiceMonitor {
   private long ofRequests;
   private boolean areFailing;
 
+  /** Time since which the work of failing requests has been slow, or Long.MAX_VALUE. */
+  private long slowSince = Long.MAX_VALUE;
+
   /** Term of the leader whose answers are awaited. */
   private long term;
 
@@ -204,7 +207,11 @@ public final class ServiceMonitor {
     }
     boolean isSlow = (areFailing || isLoopLate) && ofRequests >= limits.slow();
     long inVain = Math.max(commands.failingFor(isSlow, now), reads.failingFor(isSlow, now));
-    long failing = from(limits.failing(), Math.max(ofRequests, inVain));
+    // A read on a healthy but distant follower can take three round trips, so a peak proves
+    // nothing.
+    slowSince = isSlow ? Math.min(slowSince, now) : Long.MAX_VALUE;
+    boolean staysSlow = isLoopLate || now - slowSince >= limits.prompt();
+    long failing = from(limits.failing(), Math.max(ofRequests, staysSlow ? inVain : 0));
     // Slow commits are no problem while they go on and the callers have time.
     boolean harms = now - movedAt(now) >= limits.failing() || failing > 0;
     long forCommit = harms ? from(limits.failing(), waits.forCommit()) : 0;

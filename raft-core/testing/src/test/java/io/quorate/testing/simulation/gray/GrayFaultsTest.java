@@ -186,6 +186,13 @@ class GrayFaultsTest {
 
   @Test
   @Tag("slow")
+  @DisplayName("a distant follower with short timeouts stays ready although some reads take 2 s")
+  void distantFollower() {
+    assertThat(GrayMain.run(System.out::println, "20599").failures()).isEmpty();
+  }
+
+  @Test
+  @Tag("slow")
   @DisplayName("one short timeout is enough in a rarely used group behind a congested link")
   void rarelyUsedGroups() {
     GrayPlan plan = new GrayPlan(

@@ -212,6 +212,10 @@ final class GrayServer implements AutoCloseable {
     workers.slow("log-writer", setup.sync.toNanos());
   }
 
+  boolean isAlive() {
+    return workers.areAlive();
+  }
+
   /** Returns whether the process can run a caller, or answer a probe. */
   boolean answers() {
     return workers.areAlive() && !isPaused;

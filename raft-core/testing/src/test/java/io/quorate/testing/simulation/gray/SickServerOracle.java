@@ -46,6 +46,7 @@ record SickServerOracle(Episode episode, NodeId sick, List<Request> own) {
     List<Probe> failing = episode.dueProbes().stream()
         .filter(probe -> probe.at() <= episode.lastJudged())
         .filter(probe -> cannotServe(probe.at()) && canOthersServe(probe.at()))
+        .filter(probe -> !haveCallersLeft(probe.at()))
         .toList();
     if (failing.isEmpty()) {
       Share due = Share.of(
@@ -114,6 +115,12 @@ record SickServerOracle(Episode episode, NodeId sick, List<Request> own) {
     long after =
         Objects.requireNonNullElse(out.higher(probe.at()), episode.lastJudged() + Episode.TIMEOUT);
     return before != null && after - before <= Episode.SOON;
+  }
+
+  /** The promise holds while requests arrive, and roaming callers may never come back. */
+  private boolean haveCallersLeft(long now) {
+    return episode.plan().load().routing() == GrayPlan.Routing.ROAMING
+        && own.stream().allMatch(request -> request.at() < now - Episode.TIMEOUT);
   }
 
   private boolean cannotServe(long now) {

@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 final class SimulatedClient {
   private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
 
+  private final GrayCluster cluster;
   private final SimulatedNetwork network;
   private final VirtualTime time;
   private final SplittableRandom random;
@@ -52,6 +53,7 @@ final class SimulatedClient {
 
   SimulatedClient(GrayCluster cluster, NodeId server, Duration roundTrip) {
     this.oneWayNanos = roundTrip.toNanos() / 2;
+    this.cluster = cluster;
     this.network = cluster.network();
     this.time = cluster.time();
     this.random = cluster.newRandom();
@@ -127,7 +129,9 @@ final class SimulatedClient {
       }
     };
     carry(() -> {
-      if (unanswered.containsKey(id)) {
+      if (!cluster.server(server).isAlive()) {
+        disconnect(Math.max(disconnectedUntil, time.now()));
+      } else if (unanswered.containsKey(id)) {
         CompletableFuture<?> unused = network
             .askAsOperator(server, request)
             .thenAccept(answer -> carry(() -> deliver.accept(answer)));
