@@ -27,7 +27,7 @@ final class RequestSample {
   private long previous;
 
   private long endedAt = NEVER;
-  private boolean hasLastTimedOut;
+  private boolean isTimingOut;
 
   /** Time since which all requests have timed out beside slow work, or NEVER. */
   private long failingSince = NEVER;
@@ -60,7 +60,8 @@ final class RequestSample {
       previous = present;
       present = 0;
       endedAt = now;
-      hasLastTimedOut = !isDone;
+      // A timeout sends a client's later commands back, so only a success ends a series.
+      isTimingOut = !isDone || (isTimingOut && open.future().isCompletedExceptionally());
     }
     return Math.max(previous, present);
   }
@@ -70,7 +71,7 @@ final class RequestSample {
    * Returns 0 unless it is slow now. A request has several steps, and none alone may reach a limit.
    */
   long failingFor(boolean isWorkSlow, long now) {
-    if (!hasLastTimedOut || now - endedAt >= limits.timeout()) {
+    if (!isTimingOut || now - endedAt >= limits.timeout()) {
       failingSince = NEVER;
     } else if (isWorkSlow && failingSince == NEVER) {
       failingSince = now;

@@ -177,11 +177,7 @@ class GrayFaultsTest {
   @DisplayName(
       "a follower whose batches are lost is not ready, although single commands get refusals")
   void lostBatches() {
-    Episode real = GrayRun.play(GrayPlan.draw(20059), new Timeline(Timeline.Detail.NOTHING))
-        .get(0);
-
-    assertThat(ServiceOracle.TIMEOUTS_REPORTED.judge(List.of(real))).isEqualTo(Verdict.HELD);
-    assertThat(real.dueProbes()).anyMatch(probe -> !probe.isReady(real.sick().get(0)));
+    assertThat(GrayMain.run(System.out::println, "20059", "20455").failures()).isEmpty();
   }
 
   @Test
