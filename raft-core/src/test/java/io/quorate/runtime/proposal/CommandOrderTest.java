@@ -183,7 +183,7 @@ class CommandOrderTest extends PlayedLeader {
 
   @Test
   @DisplayName(
-      "another thread passes a command that waits for the keys, and takes no other with it")
+      "a short timeout passes a command that waits for the keys in time, and takes no other with it")
   void keysOff() {
     node = new SteppedNode(A).leading();
     AtomicBoolean areOn = new AtomicBoolean();
@@ -203,9 +203,11 @@ class CommandOrderTest extends PlayedLeader {
             task -> new Thread(task).start())
         .join();
     node.workers.runAll();
-    assertThat(node.applied).containsExactly("hasty");
+    assertThat(node.applied).isEmpty();
+    node.workers.pass(REPEAT + PAUSE);
+    assertThat(node.applied).as("after half of its timeout").containsExactly("hasty");
 
-    node.workers.pass(24 * REPEAT);
+    node.workers.pass(23 * REPEAT - PAUSE);
     assertThat(node.applied).containsExactly("hasty");
     node.workers.pass(2 * REPEAT);
     assertThat(node.applied).as("after half of its timeout").containsExactly("hasty", "x");
