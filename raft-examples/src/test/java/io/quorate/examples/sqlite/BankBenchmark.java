@@ -21,22 +21,29 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Transfers of 64 callers on three servers in one JVM, with TCP and fsync, against one plain
- * SQLite. It runs only by its name, with {@code -Daccounts} and {@code -Dseconds}.
+ * SQLite. The rows take turns. It runs only by its name, with {@code -Daccounts} and the
+ * {@code -Dseconds} of a turn.
  */
 class BankBenchmark {
   private static final int CALLERS = 64;
   private static final int ACCOUNTS = Integer.getInteger("accounts", 100_000);
-  private static final int SECONDS = Integer.getInteger("seconds", 10);
+  private static final int SECONDS = Integer.getInteger("seconds", 2);
+  private static final int ROUNDS = 7;
+  private static final int WARM_UP_ROUNDS = 3;
+
+  private final List<AutoCloseable> opened = new ArrayList<>();
 
   @TempDir
   Path root;
@@ -45,61 +52,78 @@ class BankBenchmark {
     CompletableFuture<String> transfer(String command) throws SQLException;
   }
 
-  @Test
-  void measure() throws Exception {
-    cluster("cluster, warming the JVM up", ACCOUNTS, 0, Digest.ON);
-    plain("WAL");
-    plain("DELETE");
-    cluster("cluster", ACCOUNTS, 0, Digest.ON);
-    cluster("cluster without a digest", ACCOUNTS, 0, Digest.OFF);
-    cluster("cluster, ten times the rows", 10 * ACCOUNTS, 0, Digest.ON);
-    cluster("cluster, 30 % violations", ACCOUNTS, 30, Digest.ON);
-  }
+  private record Row(String name, int accounts, int violations, Target target) {}
 
-  /** SQLite has one writer at a time, so one connection without contention is its best case. */
-  private void plain(String journal) throws Exception {
-    try (Connection db = BankFiles.create(Files.createTempDirectory(root, ""), ACCOUNTS, 20);
-        Statement sql = db.createStatement()) {
-      sql.executeUpdate(
-          "PRAGMA synchronous = FULL; PRAGMA foreign_keys = ON; PRAGMA cache_size = -32768; PRAGMA journal_mode = "
-              + journal);
-      db.setAutoCommit(false);
-      run("plain SQLite, journal " + journal, ACCOUNTS, 0, command -> {
-        String result = Bank.run(db, command.split(" ", -1));
-        db.commit();
-        return CompletableFuture.completedFuture(result);
-      });
+  @AfterEach
+  void close() throws Exception {
+    for (AutoCloseable each : opened) {
+      each.close();
     }
   }
 
-  private void cluster(String name, int accounts, int violations, Digest digest) throws Exception {
+  @Test
+  void measure() throws Exception {
+    Target cluster = cluster(ACCOUNTS, Digest.ON);
+    List<Row> rows = List.of(
+        new Row("plain SQLite, WAL", ACCOUNTS, 0, plain("WAL")),
+        new Row("plain SQLite, default journal", ACCOUNTS, 0, plain("DELETE")),
+        new Row("cluster", ACCOUNTS, 0, cluster),
+        new Row("cluster without a digest", ACCOUNTS, 0, cluster(ACCOUNTS, Digest.OFF)),
+        new Row("cluster, ten times the rows", 10 * ACCOUNTS, 0, cluster(10 * ACCOUNTS, Digest.ON)),
+        new Row("cluster, 30 % violations", ACCOUNTS, 30, cluster),
+        new Row("cluster again, as a control", ACCOUNTS, 0, cluster));
+    double[][] rates = new double[rows.size()][WARM_UP_ROUNDS + ROUNDS];
+    for (int round = 0; round < WARM_UP_ROUNDS + ROUNDS; round++) {
+      for (int i = 0; i < rows.size(); i++) {
+        rates[i][round] = rate(rows.get(i));
+      }
+    }
+    for (int i = 0; i < rows.size(); i++) {
+      double[] warm = Arrays.stream(rates[i]).skip(WARM_UP_ROUNDS).sorted().toArray();
+      System.out.printf(
+          "%-30s %,8.0f commands/s (%,.0f to %,.0f)%n",
+          rows.get(i).name(), warm[ROUNDS / 2], warm[0], warm[ROUNDS - 1]);
+    }
+  }
+
+  /** SQLite has one writer at a time, so one connection without contention is its best case. */
+  private Target plain(String journal) throws Exception {
+    Connection db = BankFiles.create(Files.createTempDirectory(root, ""), ACCOUNTS, 20);
+    opened.add(db);
+    try (Statement sql = db.createStatement()) {
+      sql.executeUpdate(
+          "PRAGMA synchronous = FULL; PRAGMA foreign_keys = ON; PRAGMA cache_size = -32768; PRAGMA journal_mode = "
+              + journal);
+    }
+    db.setAutoCommit(false);
+    return command -> {
+      String result = Bank.run(db, command.split(" ", -1));
+      db.commit();
+      return CompletableFuture.completedFuture(result);
+    };
+  }
+
+  private Target cluster(int accounts, Digest digest) throws Exception {
     Path home = Files.createTempDirectory(root, "");
     var seeds = BankFiles.seeds(BankFiles.reserveAddresses());
     BankFiles.create(home, accounts, 20).close();
     BankFiles.importInto(home, seeds);
     List<RaftNode<String, String>> nodes = new ArrayList<>();
-    try {
-      for (NodeId id : seeds.keySet()) {
-        nodes.add(RaftNode.builder(bank(home.resolve(id + "/state"), digest), Codec.utf8())
-            .transport(NettyTransport.builder("bank", id).listen(seeds.get(id)).build())
-            .dataDirectory(home.resolve(id + "/raft"))
-            .seeds(seeds)
-            .start());
-      }
-      Await.until(
-          nodes,
-          () -> nodes.stream()
-              .allMatch(node -> node.health().ready()
-                  && node.status().configuration().voters().size() == 3));
-      var leader = Steady.settle(nodes);
-      run(
-          name,
-          accounts,
-          violations,
-          command -> leader.propose(command).thenApply(Applied::result));
-    } finally {
-      Steady.close(nodes);
+    opened.add(() -> Steady.close(nodes));
+    for (NodeId id : seeds.keySet()) {
+      nodes.add(RaftNode.builder(bank(home.resolve(id + "/state"), digest), Codec.utf8())
+          .transport(NettyTransport.builder("bank", id).listen(seeds.get(id)).build())
+          .dataDirectory(home.resolve(id + "/raft"))
+          .seeds(seeds)
+          .start());
     }
+    Await.until(
+        nodes,
+        () -> nodes.stream()
+            .allMatch(node ->
+                node.health().ready() && node.status().configuration().voters().size() == 3));
+    var leader = Steady.settle(nodes);
+    return command -> leader.propose(command).thenApply(Applied::result);
   }
 
   private static StateMachine<String, String> bank(Path directory, Digest digest)
@@ -117,26 +141,19 @@ class BankBenchmark {
     };
   }
 
-  private static void run(String name, int accounts, int violations, Target target)
-      throws Exception {
-    rate(accounts, violations, target, SECONDS / 2.0);
-    System.out.printf(
-        "%-30s %,8.0f commands/s%n", name, rate(accounts, violations, target, SECONDS));
-  }
-
-  private static double rate(int accounts, int violations, Target target, double seconds)
-      throws Exception {
+  private static double rate(Row row) throws Exception {
+    int accounts = row.accounts();
     var random = ThreadLocalRandom.current();
     var callers = new Semaphore(CALLERS);
     var wrong = new AtomicReference<String>();
     long start = System.nanoTime();
     long sent = 0;
-    for (; (System.nanoTime() - start) / 1e9 < seconds; sent++) {
-      boolean isViolation = random.nextInt(100) < violations;
+    for (; (System.nanoTime() - start) / 1e9 < SECONDS; sent++) {
+      boolean isViolation = random.nextInt(100) < row.violations();
       int source = random.nextInt(1, accounts + 1);
       int other = (source + random.nextInt(accounts - 1)) % accounts + 1;
       callers.acquire();
-      var unused = target
+      var unused = row.target()
           .transfer(
               "transfer " + source + " " + other + " " + (isViolation ? 2 * BankFiles.BALANCE : 1))
           .whenComplete((result, failure) -> {
