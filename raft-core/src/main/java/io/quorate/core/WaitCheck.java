@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 final class WaitCheck {
   /** What a server thinks of its leader. Each flush derives it from the waits. */
   private enum Stance {
-    /** No work waits long, or this server follows nobody. It only answers questions. */
+    /** No work waits long, or this server follows nobody. */
     CALM,
 
     /** The follower asks the voters whether their work waits too. */
@@ -85,9 +85,9 @@ final class WaitCheck {
     this.election = election;
     this.transfer = transfer;
     this.limits = WaitLimits.of(state.options);
-    this.meter = new WaitMeter(state, limits);
-    this.verdict = new WaitVerdict(meter, limits);
     this.backoff = new WaitBackoff(state.options, limits);
+    this.meter = new WaitMeter(state, limits, backoff);
+    this.verdict = new WaitVerdict(meter, limits);
     this.offers = new WaitOffers(state.options, limits);
   }
 
@@ -121,9 +121,26 @@ final class WaitCheck {
     backoff.update(state.role.leader(), meter.calmFor());
     verdict.update(state.now);
     Stance stance = takeStance();
-    if (stance != Stance.CALM && state.now >= askAt) {
-      ask(stance);
+    if (state.now < askAt) {
+      return;
     }
+    if (stance != Stance.CALM) {
+      ask(stance);
+    } else if (state.role instanceof Leader leader && meter.forCommit() >= limits.slow()) {
+      tellLaggingFollowers(leader);
+    }
+  }
+
+  /**
+   * Says that commits are slow. A lagging follower sees the commit index rise, but not the end of
+   * the log, and its own questions may wait in a congested link. It would conclude that the others
+   * serve. The message has no time, because it must not count as the answer to an offer.
+   */
+  private void tellLaggingFollowers(Leader leader) {
+    endQuestion();
+    leader.followers.stream()
+        .filter(follower -> follower.matchIndex() < state.commitIndex)
+        .forEach(follower -> send(follower.id, Signal.WAITING, NEVER));
   }
 
   private Stance takeStance() {
@@ -210,6 +227,9 @@ final class WaitCheck {
 
   private void onChallenge(NodeId challenger, WaitMessage challenge) {
     verdict.onChallenge(state.now);
+    if (meter.isLeaderDegraded()) {
+      takeStance(); // A quiescent follower has had no flush since its server found that out.
+    }
     Signal answer = answer(challenge);
     send(challenger, answer, challenge.askedAt());
     NodeId leader = leaderToFollow();

@@ -8,9 +8,12 @@ import io.quorate.core.api.Input;
 import io.quorate.core.api.WaitFacts;
 import io.quorate.core.api.WaitLimits;
 import io.quorate.core.clock.WaitTimer;
+import io.quorate.core.waits.WaitBackoff;
 import io.quorate.core.waits.WaitVerdict;
 import io.quorate.message.AppendEntries;
 import io.quorate.model.LogEntry;
+import io.quorate.model.NodeId;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Measures how long work waits on this server, whatever the cause. A follower takes the leader's
@@ -23,8 +26,10 @@ final class WaitMeter implements WaitFacts, WaitVerdict.Meter {
 
   private final NodeState state;
   private final WaitLimits limits;
+  private final WaitBackoff backoff;
   private final WaitTimer commits;
   private final WaitTimer ownLog;
+  private final WaitTimer nextCommit;
   private final WaitTimer arrivals;
   private final WaitTimer applies;
 
@@ -58,11 +63,13 @@ final class WaitMeter implements WaitFacts, WaitVerdict.Meter {
   private long unansweredAt = NEVER;
   private long offeredAt = NEVER;
 
-  WaitMeter(NodeState state, WaitLimits limits) {
+  WaitMeter(NodeState state, WaitLimits limits, WaitBackoff backoff) {
+    this.backoff = backoff;
     this.state = state;
     this.limits = limits;
     this.commits = new WaitTimer(limits.timeout());
     this.ownLog = new WaitTimer(limits.timeout());
+    this.nextCommit = new WaitTimer(limits.timeout());
     this.arrivals = new WaitTimer(limits.timeout());
     this.applies = new WaitTimer(limits.timeout());
   }
@@ -127,7 +134,7 @@ final class WaitMeter implements WaitFacts, WaitVerdict.Meter {
     if (leaderLast <= committed && requests.nanos() == 0) {
       allowance = 0;
     }
-    inOwnLog = ownLog.update(committed, state.log.lastIndex(), state.now);
+    inOwnLog = measureOwnLog();
     forEntries = arrivals.update(state.commitIndex, leaderCommit, state.now);
     forApply = state.options.witness()
         ? 0
@@ -143,6 +150,13 @@ final class WaitMeter implements WaitFacts, WaitVerdict.Meter {
     if (Math.max(longest(), forApply) >= limits.prompt()) {
       waitedAt = state.now;
     }
+  }
+
+  /** A new leader may overwrite the waiting entries, but only a commit ends an outage. */
+  private long measureOwnLog() {
+    long last = state.log.lastIndex();
+    long stalled = nextCommit.update(committed, Math.min(last, committed + 1), state.now);
+    return Math.max(stalled, ownLog.update(committed, last, state.now));
   }
 
   private long silence() {
@@ -203,6 +217,12 @@ final class WaitMeter implements WaitFacts, WaitVerdict.Meter {
     return state.now - selfSlowAt < limits.slow();
   }
 
+  @Override
+  public boolean isLeaderDegraded() {
+    NodeId degraded = requests.degradedLeader();
+    return degraded != null && degraded.equals(state.role.leader());
+  }
+
   boolean waitsOnlyForApply() {
     return forApply >= limits.prompt() && forCommit < limits.slow();
   }
@@ -235,5 +255,10 @@ final class WaitMeter implements WaitFacts, WaitVerdict.Meter {
   @Override
   public long otherServedAt() {
     return otherServedAt;
+  }
+
+  @Override
+  public @Nullable NodeId leaderReplacedAt(long time) {
+    return backoff.leaderReplacedAt(time);
   }
 }

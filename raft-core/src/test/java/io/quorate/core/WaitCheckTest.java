@@ -15,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.api.CoreOptions;
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
+import io.quorate.core.api.WaitLimits;
 import io.quorate.core.clock.WaitTimer;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
@@ -82,7 +83,7 @@ class WaitCheckTest {
       server.now += T / 10;
       if (hasCallers) {
         long wait = commit < server.core.lastIndex() ? server.core.waits().forCommit() + T / 10 : 0;
-        server.step(new Input.RequestsWaiting(wait, false, 0, leaderAnswers));
+        server.step(new Input.RequestsWaiting(wait, false, 0, leaderAnswers, null));
       }
       server.receiveAppend(leader, server.core.term(), server.core.status().last(), commit);
       effects.addAll(server.settle());
@@ -327,6 +328,41 @@ class WaitCheckTest {
   }
 
   @Test
+  @DisplayName("the verdict of another group counts at once, but only against the same server")
+  void verdictOfAnotherGroup() {
+    hasCallers = false;
+    commit = 1;
+    follow(B);
+    server.step(new Input.RequestsWaiting(0, false, 0, leaderAnswers, C));
+    assertThat(answerTo(Signal.CHALLENGE, 1)).isEqualTo(Signal.OFFER);
+    server.step(new Input.RequestsWaiting(0, false, 0, leaderAnswers, B));
+    assertThat(answerTo(Signal.CHALLENGE, 1)).isEqualTo(Signal.SUPPORT);
+    assertThat(server.core.waits().leaderReplacedAt(server.now)).isNull();
+
+    replace();
+
+    assertThat(server.core.waits().leaderReplacedAt(server.now)).isEqualTo(B);
+  }
+
+  @Test
+  @DisplayName("the verdict of another group ends no promise for a lease")
+  void adoptedVerdictKeepsPromise() {
+    server = start(voters(A, B, C), options -> options.leaseShare = 0.9);
+    commit = 1;
+    follow(B);
+    hear(1);
+    server.step(new Input.RequestsWaiting(0, false, 0, leaderAnswers, B));
+
+    tell(C, Signal.CHALLENGE, 7, 1);
+    server.receiveVoteRequest(C, 2, new EntryId(1, 1));
+
+    assertThat(only(Effect.SendCheck.class, effects))
+        .map(check -> WaitMessage.typeOf(check.message()))
+        .doesNotContain(Signal.SUPPORT, Signal.CHALLENGE);
+    assertThat(server.core.term()).isEqualTo(1);
+  }
+
+  @Test
   @DisplayName("a replaced leader gets no pre-vote for some time")
   void shuns() {
     follow(B);
@@ -404,9 +440,9 @@ class WaitCheckTest {
     hasCallers = false;
     commit = 1;
     follow(B);
-    server.step(new Input.RequestsWaiting(9 * T, false, 0, leaderAnswers));
+    server.step(new Input.RequestsWaiting(9 * T, false, 0, leaderAnswers, null));
     assertThat(questionAfter(9)).isEqualTo(Signal.WAITING);
-    server.step(new Input.RequestsWaiting(10 * T, true, 0, leaderAnswers));
+    server.step(new Input.RequestsWaiting(10 * T, true, 0, leaderAnswers, null));
     replace();
   }
 
@@ -420,7 +456,7 @@ class WaitCheckTest {
       assertThat(questionAfter(3)).isEqualTo(Signal.WAITING);
       serveThenStall(1);
     }
-    server.step(new Input.RequestsWaiting(timeOut ? 0 : 5 * T, timeOut, 0, leaderAnswers));
+    server.step(new Input.RequestsWaiting(timeOut ? 0 : 5 * T, timeOut, 0, leaderAnswers, null));
     assertThat(questionAfter(3)).isEqualTo(Signal.CHALLENGE);
 
     serveThenStall(40);
@@ -433,7 +469,7 @@ class WaitCheckTest {
     follow(B);
     for (int i = 0; i < 6; i++) {
       server.now += T;
-      server.step(new Input.RequestsWaiting(server.now, false, server.now, leaderAnswers));
+      server.step(new Input.RequestsWaiting(server.now, false, server.now, leaderAnswers, null));
       effects.addAll(server.flush());
     }
     assertThat(lastMessage().type()).isEqualTo(Signal.CHALLENGE);
@@ -574,6 +610,37 @@ class WaitCheckTest {
     server.pass(T / 10);
     assertThat(sent(server.flush()))
         .contains(new AppendEntries(LogId.FIRST, A, C, 1, 2, EntryId.NONE, List.of(), 1, 0));
+  }
+
+  @Test
+  @DisplayName("a leader with slow commits tells the followers that lack committed entries")
+  void tellsOfSlowCommits() {
+    server.becomeLeader();
+    server.receiveAccepted(B, 1);
+    server.propose("x");
+    assertThat(only(Effect.SendCheck.class, server.settle())).isEmpty();
+    server.now += 2 * T;
+
+    effects.addAll(server.flush());
+    effects.addAll(server.flush());
+
+    assertThat(only(Effect.SendCheck.class, effects))
+        .map(check -> check.message().to())
+        .containsExactly(C);
+    assertThat(lastMessage()).isEqualTo(new WaitMessage(Signal.WAITING, WaitLimits.NEVER, 2));
+  }
+
+  @Test
+  @DisplayName("the wait for a commit goes on when a new leader overwrites the waiting entries")
+  void overwrittenEntries() {
+    server.receiveAppend(B, 1, EntryId.NONE, 0, entry(1, 1, "x"), entry(2, 1, "y"));
+    server.settle();
+    server.now += 9 * T;
+
+    server.receiveAppend(C, 2, EntryId.NONE, 0, entry(1, 2, "z"));
+    server.settle();
+
+    assertThat(server.core.waits().forCommit()).isEqualTo(9 * T);
   }
 
   @Test

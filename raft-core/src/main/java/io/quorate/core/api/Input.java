@@ -9,6 +9,7 @@ import io.quorate.model.NodeId;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.model.StateDigest;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** An event that the driver reports to the core through {@code RaftCore.step}. */
 public sealed interface Input {
@@ -28,8 +29,14 @@ public sealed interface Input {
   /**
    * Linearizable reads. The core answers each one with {@link Effect.ReadsReady} or
    * {@link Effect.ReadsFailed}, which contain the same objects.
+   *
+   * @param namesDisk whether the leader understands a question that names the disk of this server
    */
-  record Reads(List<ReadRequest> reads) implements Request {}
+  record Reads(List<ReadRequest> reads, boolean namesDisk) implements Request {
+    public Reads(List<ReadRequest> reads) {
+      this(reads, false);
+    }
+  }
 
   /**
    * A write is on disk, and so are all writes before it.
@@ -64,11 +71,18 @@ public sealed interface Input {
    * @param leaderHeardAt time of the last heartbeat of the leader's server, or
    *     {@link WaitLimits#NEVER}
    * @param leaderAnswers whether the leader's release and transport let it answer questions
+   * @param degradedLeader the leader, if this server has lately helped to replace it in any group
+   *     and a round trip to it still takes seconds
    */
-  record RequestsWaiting(long nanos, boolean areFailing, long leaderHeardAt, boolean leaderAnswers)
+  record RequestsWaiting(
+      long nanos,
+      boolean areFailing,
+      long leaderHeardAt,
+      boolean leaderAnswers,
+      @Nullable NodeId degradedLeader)
       implements Input {
     public static final RequestsWaiting NONE =
-        new RequestsWaiting(0, false, WaitLimits.NEVER, false);
+        new RequestsWaiting(0, false, WaitLimits.NEVER, false, null);
   }
 
   /**

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core.api;
 
+import io.quorate.model.NodeId;
+import org.jspecify.annotations.Nullable;
+
 /** What a server knows about the work that waits in its group, as of the last flush. */
 public interface WaitFacts {
   /** Returns for how many nanoseconds an entry of this log has waited for its commit. */
@@ -20,4 +23,8 @@ public interface WaitFacts {
 
   /** Returns the last time at which a voter has answered that it serves. */
   long otherServedAt();
+
+  /** Returns the slow leader that this server has helped to replace at this time, or null. */
+  @Nullable
+  NodeId leaderReplacedAt(long time);
 }

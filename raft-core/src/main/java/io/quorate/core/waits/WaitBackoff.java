@@ -62,6 +62,10 @@ public final class WaitBackoff {
     replacedAt = now;
   }
 
+  public @Nullable NodeId leaderReplacedAt(long time) {
+    return time == replacedAt ? replaced : null;
+  }
+
   public boolean hasJustReplaced(NodeId server, long now) {
     return server.equals(replaced) && now - replacedAt < ELECTION * options.electionTimeout();
   }

@@ -13,6 +13,9 @@ import io.quorate.core.api.WaitLimits;
  * <p>A congested link need not show as one long wait. Flow control keeps most of the queue in the
  * client, where commands time out, and lets the rest go in bursts. The wait for a commit is then a
  * sawtooth that stays below the limit. So once callers suffer, the times of slow commits add up.
+ *
+ * <p>All groups of a server share its links. A rarely used group would find the same congestion
+ * much later, and at the cost of its own callers, so it adopts the verdict of another group.
  */
 public final class WaitVerdict {
   /** The waits of a follower as of the last flush, in nanoseconds. */
@@ -29,6 +32,9 @@ public final class WaitVerdict {
 
     /** Returns whether the disk or the state machine of this server has lately been slow. */
     boolean isSlowItself();
+
+    /** Returns whether a group has replaced the leader's server, whose link is still congested. */
+    boolean isLeaderDegraded();
   }
 
   /** Factor by which {@link #congestion} falls more slowly than it rises. */
@@ -108,7 +114,7 @@ public final class WaitVerdict {
     boolean staysLate = lateSince != NEVER && now - lateSince >= limits.prompt();
     boolean isCongested = now - congestedAt < limits.slow();
     boolean joins = now - Math.min(slowAt, challengedAt) < limits.slow();
-    return (staysLate || isCongested || joins)
+    return (staysLate || isCongested || joins || meter.isLeaderDegraded())
         && !meter.isSlowItself()
         && now - excusedAt >= limits.late();
   }

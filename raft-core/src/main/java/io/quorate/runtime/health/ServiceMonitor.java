@@ -21,8 +21,10 @@ import io.quorate.runtime.request.PendingRequest;
 import io.quorate.runtime.request.RecentShare;
 import io.quorate.runtime.request.TimeoutCounter;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Judges by the waits of its work whether a node serves, and whether the others do. It refuses no
@@ -59,9 +61,10 @@ public final class ServiceMonitor {
   private final TimeoutCounter timeouts;
   private final List<AnswerWait> answers;
 
-  // The wait of the requests, and whether they fail, as the core knows it.
+  // The last report to the core.
   private long ofRequests;
   private boolean areFailing;
+  private @Nullable NodeId degradedLeader;
 
   /** Time since which the work of failing requests has been slow, or Long.MAX_VALUE. */
   private long slowSince = Long.MAX_VALUE;
@@ -75,6 +78,9 @@ public final class ServiceMonitor {
   // The end of the log, and the time at which it last grew on a follower.
   private long lastIndex;
   private long receivedAt = NEVER;
+
+  /** Term in which this node last learned of a commit. */
+  private long committedTerm;
 
   /** Last time at which a voter that serves had entries that this node lacks. */
   private long overtakenAt = NEVER;
@@ -156,18 +162,31 @@ public final class ServiceMonitor {
     long wait = from(limits.prompt(), Math.max(sampled, abandoned));
     boolean fail =
         isOut || abandoned >= limits.prompt() || (sampled >= limits.failing() && hasTimedOut(now));
-    if (wait != ofRequests || fail != areFailing || wasChallenged) {
+    NodeId leader = core.leader();
+    NodeId degraded = leader != null && isDegraded(leader, now) ? leader : null;
+    if (wait != ofRequests
+        || fail != areFailing
+        || wasChallenged
+        || !Objects.equals(degraded, degradedLeader)) {
       areFailing = fail;
       wasChallenged = false;
       ofRequests = wait;
-      NodeId leader = core.leader();
+      degradedLeader = degraded;
       ServerContacts.Contact contact = leader == null ? null : contacts.of(leader);
       toCore.accept(new Input.RequestsWaiting(
           wait,
           fail,
           contact == null ? NEVER : contact.heardAt(),
-          leader != null && shared.canTell(leader)));
+          leader != null && shared.canTell(leader),
+          degraded));
     }
+  }
+
+  /** Adopts the verdict of another group, at a rate that avoids thousands of elections at once. */
+  private boolean isDegraded(NodeId leader, long now) {
+    return shared.wasReplaced(leader, now - 2 * limits.timeout())
+        && contacts.mayBeLate(leader)
+        && (wasChallenged || leader.equals(degradedLeader) || shared.admitsQuestion(now));
   }
 
   private boolean hasTimedOut(long now) {
@@ -200,6 +219,10 @@ public final class ServiceMonitor {
 
   /** Renews the verdict. Returns the time of the next call, or Long.MAX_VALUE. */
   public long tick(long now) {
+    NodeId replaced = waits.leaderReplacedAt(now);
+    if (replaced != null) {
+      shared.onReplaced(replaced, now);
+    }
     boolean isLoopLate = now - dueAt >= limits.prompt();
     // A late loop may not have seen yet that the other servers wait too.
     if ((waits.groupSlowAt() == now && core.leader() != null) || isLoopLate) {
@@ -237,9 +260,15 @@ public final class ServiceMonitor {
     return dueAt;
   }
 
-  /** Returns the time of the last progress. The news of a commit waits behind further entries. */
+  /**
+   * Returns the time of the last progress. The news of a commit waits behind further entries, but
+   * those of a leader that has committed nothing are no progress.
+   */
   private long movedAt(long now) {
-    receivedAt = core.lastIndex() > lastIndex && !core.isLeader() ? now : receivedAt;
+    committedTerm = waits.committedAt() == now ? core.term() : committedTerm;
+    if (core.lastIndex() > lastIndex && !core.isLeader() && core.term() == committedTerm) {
+      receivedAt = now;
+    }
     lastIndex = core.lastIndex();
     return Math.max(waits.committedAt(), receivedAt);
   }

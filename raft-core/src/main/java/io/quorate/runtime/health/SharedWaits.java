@@ -12,9 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * The signs of a shared slowness that any group of a server has seen. One group can take its server
- * from a load balancer, so three groups that judged alone could take three. Safe for use by any
- * thread.
+ * The signs of slowness that any group of a server has seen. One group can take its server from a
+ * load balancer, so three groups that judged alone could take three. Safe for use by any thread.
  */
 public final class SharedWaits {
   /** Number of servers above which all are forgotten. Those that wait soon say so again. */
@@ -25,6 +24,7 @@ public final class SharedWaits {
   private static final long QUESTION_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
   private final Map<NodeId, Long> waitingAt = new ConcurrentHashMap<>();
+  private final Map<NodeId, Long> replacedAt = new ConcurrentHashMap<>();
   private final Predicate<NodeId> canTell;
   private volatile long groupSlowAt = NEVER;
 
@@ -50,7 +50,7 @@ public final class SharedWaits {
     return type != WaitMessage.Signal.WAITING || admitsQuestion(now);
   }
 
-  private synchronized boolean admitsQuestion(long now) {
+  synchronized boolean admitsQuestion(long now) {
     if (refilledAt - now >= QUESTIONS_AT_ONCE * QUESTION_NANOS) {
       return false;
     }
@@ -59,10 +59,23 @@ public final class SharedWaits {
   }
 
   void onWaiting(NodeId server, long now) {
-    if (waitingAt.size() > MAX_SERVERS) {
-      waitingAt.clear();
+    note(waitingAt, server, now);
+  }
+
+  void onReplaced(NodeId leader, long now) {
+    note(replacedAt, leader, now);
+  }
+
+  private static void note(Map<NodeId, Long> times, NodeId server, long now) {
+    if (times.size() > MAX_SERVERS) {
+      times.clear();
     }
-    waitingAt.put(server, now);
+    times.put(server, now);
+  }
+
+  /** Returns whether this server has helped to replace a slow leader after this time. */
+  boolean wasReplaced(NodeId leader, long since) {
+    return replacedAt.getOrDefault(leader, NEVER) > since;
   }
 
   /** Returns whether another server has said after this time that it waits, or cannot say so. */

@@ -189,19 +189,41 @@ class GrayFaultsTest {
 
   @Test
   @Tag("slow")
-  @DisplayName("one short timeout is enough in a rarely used group behind a congested link")
+  @DisplayName("a lagging former leader stays ready while the others commit slowly")
+  void laggingInSharedOverload() {
+    assertThat(GrayMain.run(System.out::println, "20357", "33915").failures()).isEmpty();
+  }
+
+  @Test
+  @Tag("slow")
+  @DisplayName("an outage stays reported while leaders come and go without a commit")
+  void shortLivedLeaders() {
+    assertThat(GrayMain.run(System.out::println, "20514", "20802").failures()).isEmpty();
+  }
+
+  @Test
+  @Tag("thorough")
+  @DisplayName("a leader whose backlog grows slowly hands over at the limit")
+  void slowlyGrowingBacklog() {
+    assertThat(GrayMain.run(System.out::println, "20903").failures()).isEmpty();
+  }
+
+  @Test
+  @Tag("slow")
+  @DisplayName("rarely used groups leave a congested leader together")
   void rarelyUsedGroups() {
     GrayPlan plan = new GrayPlan(
         1,
-        new GrayFault(Kind.THIN_LINK, 10_000, Target.LEADER, Direction.OUT),
-        new GrayPlan.Shape(3, 30, GrayPlan.Leaders.TOGETHER),
-        new GrayPlan.Load(Routing.EVERY_SERVER, 10, 25, 20_000, 30),
+        new GrayFault(Kind.THIN_LINK, 5_330, Target.LEADER, Direction.OUT),
+        new GrayPlan.Shape(3, 50, GrayPlan.Leaders.TOGETHER),
+        new GrayPlan.Load(Routing.EVERY_SERVER, 5, 20, 4_000, 50),
         GrayPlan.Calls.DEFAULT,
         50,
         1);
     Episode real = playWithTimeout(plan, Routing.EVERY_SERVER, 1_000);
 
     assertThat(ServiceOracle.OTHERS_SERVE.judge(List.of(real))).isEqualTo(Verdict.HELD);
+    assertThat(real.dueProbes().get(0).isReady(real.sick().get(0))).isFalse();
   }
 
   @ParameterizedTest

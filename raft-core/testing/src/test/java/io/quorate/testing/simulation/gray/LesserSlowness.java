@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.simulation.gray;
 
+import io.quorate.RaftStatus;
 import io.quorate.model.NodeId;
 import io.quorate.testing.simulation.gray.Episode.Probe;
+import io.quorate.testing.simulation.gray.Episode.Request;
 import io.quorate.testing.simulation.gray.GrayPlan.Routing;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -24,11 +27,41 @@ final class LesserSlowness {
     if (oracle == ServiceOracle.OTHERS_SERVE && servesWithSickLeader(control(plan))) {
       return Verdict.excused("short timeouts fail, and the leader also stays with the default one");
     }
+    if (oracle == ServiceOracle.OTHERS_SERVE
+        && plan.fault().kind() == GrayFault.Kind.SLOW_MACHINE
+        && played.stream().allMatch(LesserSlowness::servesFromBacklogLimitOn)) {
+      return Verdict.excused("short timeouts fail until the leader's backlog reaches its limit");
+    }
     if (oracle == ServiceOracle.SICK_NOT_READY && mayStayReady(control(plan))) {
       return Verdict.excused(
           "short timeouts fail on a server that may stay ready with the default");
     }
     return verdict;
+  }
+
+  /**
+   * Near the capacity of a state machine, chance decides when its backlog reaches the limit, so the
+   * control run can be earlier. The leader must still go, and must not stay above the limit.
+   */
+  private static boolean servesFromBacklogLimitOn(Episode real) {
+    List<Request> judged = real.requests().stream()
+        .filter(request -> !precedesHandOver(real, request))
+        .toList();
+    Episode rest = new Episode(real.plan(), real.sick(), judged, real.probes(), real.recovery());
+    return HealthyServerOracles.othersServe(rest).equals(Verdict.HELD);
+  }
+
+  private static boolean precedesHandOver(Episode real, Request request) {
+    Predicate<RaftStatus> isSick = leader -> real.sick().contains(leader.self());
+    Probe last = real.probes().get(real.probes().size() - 1);
+    return last.leader(request.group()).filter(isSick.negate()).isPresent()
+        && real.probeBefore(request)
+            .leader(request.group())
+            .filter(isSick)
+            .filter(leader ->
+                (leader.commitIndex() - leader.lastApplied()) * real.fault().nanos()
+                    <= Episode.TIMEOUT)
+            .isPresent();
   }
 
   private static List<Episode> control(GrayPlan plan) {
