@@ -11,6 +11,7 @@ import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.BacklogMessage;
 import io.quorate.message.ExtensionMessage;
 import io.quorate.message.FollowerReport;
+import io.quorate.message.ReadQuestion;
 import io.quorate.message.WaitMessage;
 import io.quorate.model.NodeId;
 import java.util.List;
@@ -133,6 +134,7 @@ final class Quiescence {
       boolean isCalled = input instanceof Input.Received received
           && !(received.message() instanceof AppendEntriesResponse)
           && (!(received.message() instanceof ExtensionMessage extension)
+              || ReadQuestion.isIn(extension)
               || BacklogMessage.isIn(extension)
               || WaitMessage.typeOf(extension) == WaitMessage.Signal.CHALLENGE);
       // A server that has taken this one for lost may have elected another leader.

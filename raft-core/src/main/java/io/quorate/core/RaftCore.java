@@ -210,7 +210,7 @@ public final class RaftCore {
     } else if (input instanceof Input.TimePassed) {
       onTime();
     } else if (input instanceof Input.Reads reads) {
-      reading.onReads(reads.reads());
+      reading.onReads(reads);
     } else if (input instanceof Input.Change change) {
       membership.onChange(change.request());
     } else if (input instanceof Input.Transfer request) {
@@ -370,6 +370,7 @@ public final class RaftCore {
     witnesses.flush(leader);
     transfer.flush(leader);
     replication.flush(leader);
+    leader.reads.afterSending(state);
     membership.afterSending(leader);
     endDecidedRequests();
   }

@@ -20,6 +20,9 @@ import java.util.TreeMap;
  * <p>Many reads share a round. The leader numbers the rounds, so that an answer to an earlier round
  * never confirms a later one. If two rounds are in progress, further reads wait, and share the next
  * one.
+ *
+ * <p>A distant server repeats its question before the answer can arrive. That begins no further
+ * round, for which the next read would have to wait.
  */
 final class ReadRounds {
   /** A read of another server. */
@@ -34,6 +37,16 @@ final class ReadRounds {
    * @param index commit index at the start of the round, up to which the reads must see the log
    */
   private record Confirming(List<ReadRequest> reads, long round, long index) {}
+
+  /** The number of a server's question, and whether a quorum has confirmed the term since it. */
+  private record Question(long request, boolean isConfirmed) {}
+
+  private record Answer(Remote read, long index) {}
+
+  private final Map<NodeId, Question> lastQuestions = new TreeMap<>();
+
+  /** Answers that need no round, and leave with the next flush. */
+  private final List<Answer> answers = new ArrayList<>();
 
   private List<ReadRequest> waiting = new ArrayList<>();
   private final ArrayDeque<Confirming> underWay = new ArrayDeque<>();
@@ -70,6 +83,40 @@ final class ReadRounds {
     }
     waiting.addAll(reads);
     return true;
+  }
+
+  /** Adds the read of another server, unless it waits already. Returns false like {@link #add}. */
+  boolean addOnce(Remote read) {
+    Question question = new Question(read.request, false);
+    if (!question.equals(lastQuestions.get(read.from)) && !add(List.of(read))) {
+      return false;
+    }
+    lastQuestions.put(read.from, question);
+    return true;
+  }
+
+  /** Returns whether this read repeats its server's last question, which a quorum has confirmed. */
+  boolean isConfirmed(Remote read) {
+    return new Question(read.request, true).equals(lastQuestions.get(read.from));
+  }
+
+  /** Adds a read that needs no round. */
+  void addConfirmed(Remote read, long index) {
+    lastQuestions.put(read.from, new Question(read.request, true));
+    answers.add(new Answer(read, index));
+  }
+
+  /** Sends the answers that needed no round, behind the entries that their reads need. */
+  void afterSending(NodeState state) {
+    for (Answer answer : answers) {
+      answer(state, answer.read, answer.index);
+    }
+    answers.clear();
+  }
+
+  /** Forgets the last question of a removed member. */
+  void forget(NodeId member) {
+    lastQuestions.remove(member);
   }
 
   /**
@@ -142,10 +189,12 @@ final class ReadRounds {
     }
   }
 
-  private static void ready(NodeState state, List<ReadRequest> reads, long index, long validUntil) {
+  private void ready(NodeState state, List<ReadRequest> reads, long index, long validUntil) {
     List<ReadRequest> own = new ArrayList<>(reads.size());
     for (ReadRequest read : reads) {
       if (read instanceof Remote remote) {
+        lastQuestions.replace(
+            remote.from, new Question(remote.request, false), new Question(remote.request, true));
         answer(state, remote, index);
       } else {
         own.add(read);
@@ -167,6 +216,9 @@ final class ReadRounds {
   /** Fails all reads, because this server leads no longer or transfers its leadership. */
   void failAll(NodeState state, Role next) {
     List<ReadRequest> own = new ArrayList<>();
+    answers.forEach(answer -> waiting.add(answer.read));
+    answers.clear();
+    lastQuestions.clear();
     underWay.add(new Confirming(waiting, round, 0));
     for (Confirming confirming : underWay) {
       for (ReadRequest read : confirming.reads) {

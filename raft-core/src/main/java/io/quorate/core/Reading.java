@@ -4,6 +4,7 @@ package io.quorate.core;
 import io.quorate.core.ReadRounds.Remote;
 import io.quorate.core.Role.Leader;
 import io.quorate.core.api.Effect;
+import io.quorate.core.api.Input;
 import io.quorate.core.api.ReadRequest;
 import io.quorate.core.api.Refusal;
 import io.quorate.core.api.WireSentinels;
@@ -11,29 +12,40 @@ import io.quorate.core.progress.Progress;
 import io.quorate.core.quorum.Quorum;
 import io.quorate.message.ReadIndex;
 import io.quorate.message.ReadIndexResponse;
+import io.quorate.message.ReadQuestion;
+import io.quorate.model.ClusterConfiguration;
+import io.quorate.model.Member;
 import io.quorate.model.NodeId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Linearizable reads without a log entry (dissertation §6.4). A leader lets a quorum confirm that
  * it still leads, or relies on its lease. Another server asks the leader for the index that its
  * state machine must reach first.
+ *
+ * <p>Design: {@code docs/design/commands.md}.
  */
 final class Reading {
   private static final int MAX_FORWARDED = 1 << 16;
   private static final long FOREVER = Long.MAX_VALUE - 1;
 
-  /** Reads that wait for an answer of the leader. */
-  private record Forwarded(List<ReadRequest> reads, NodeId leader, long term, long at) {}
+  /** Reads that wait for an answer of the leader. No read may join them after the question. */
+  private record Forwarded(List<ReadRequest> reads, NodeId leader, long term) {}
 
   private final NodeState state;
   private final LeadershipTransfer transfer;
+
+  /** Open questions by their numbers. All went to the same leader in the same term. */
   private final TreeMap<Long, Forwarded> forwarded = new TreeMap<>();
+
   private int forwardedReads;
   private long lastRequest;
+
+  /** Time at which the newest open question is repeated. */
+  private long repeatAt;
 
   Reading(NodeState state, LeadershipTransfer transfer) {
     this.state = state;
@@ -50,7 +62,8 @@ final class Reading {
     return lastRequest;
   }
 
-  void onReads(List<ReadRequest> reads) {
+  void onReads(Input.Reads input) {
+    List<ReadRequest> reads = input.reads();
     NodeId known = state.role.leader();
     if (state.role instanceof Leader leader) {
       if (transfer.isUnderWay()) {
@@ -63,29 +76,86 @@ final class Reading {
     } else if (forwardedReads + reads.size() > MAX_FORWARDED) {
       fail(reads, Refusal.TOO_MANY);
     } else {
-      forwardedReads += reads.size();
-      ask(nextRequest(), new Forwarded(reads, known, state.currentTerm, state.now));
+      ask(known, input);
     }
   }
 
-  private void ask(long request, Forwarded question) {
-    forwarded.put(request, question);
-    state.send(new ReadIndex(state.logId, state.self, question.leader, state.currentTerm, request));
+  private void ask(NodeId leader, Input.Reads input) {
+    if (forwarded.isEmpty()) {
+      postponeRepetition();
+    }
+    long request = nextRequest();
+    long term = state.currentTerm;
+    forwarded.put(request, new Forwarded(input.reads(), leader, term));
+    forwardedReads += input.reads().size();
+    state.send(
+        input.namesDisk()
+            ? new ReadQuestion(request, state.diskId)
+                .toMessage(state.logId, state.self, leader, term)
+            : new ReadIndex(state.logId, state.self, leader, term, request));
+  }
+
+  private void postponeRepetition() {
+    repeatAt = state.now + 2 * state.options.heartbeatInterval();
   }
 
   private void fail(List<ReadRequest> reads, Refusal reason) {
     state.outbox.add(new Effect.ReadsFailed(reads, reason, state.role.leader()));
   }
 
-  /** Handles a question of another server in the current term. */
-  void onReadIndex(ReadIndex request) {
+  /**
+   * Handles a question of another server in the current term.
+   *
+   * @param diskId disk that the question names, or 0
+   */
+  void onReadIndex(ReadIndex request, long diskId) {
     boolean taken = state.role instanceof Leader leader
         && !transfer.isUnderWay()
         && state.configuration().isMember(request.from())
-        && leader.reads.add(List.of(new Remote(request.from(), request.request())));
+        && take(leader, request, diskId);
     if (!taken) {
       refuse(request);
     }
+  }
+
+  /** Returns false if too many reads wait. */
+  private boolean take(Leader leader, ReadIndex request, long diskId) {
+    Remote read = new Remote(request.from(), request.request());
+    if (WireSentinels.isCall(request)) {
+      return leader.reads.add(List.of(read));
+    }
+    Progress asker = leader.reliable(request.from());
+    if (asker == null || !(confirmsTerm(asker, diskId) || leader.reads.isConfirmed(read))) {
+      return leader.reads.addOnce(read);
+    }
+    leader.reads.addConfirmed(read, state.commitIndex);
+    asker.commit.onRead(state.commitIndex);
+    if (!asker.isReplicating()) {
+      asker.requestHeartbeat(); // Its answer resumes a probe.
+    }
+    return true;
+  }
+
+  /**
+   * Returns whether a question proves that no later leader was elected before its reads began
+   * (Q19). The asker was in this term after they began, and this leader still is, so it suffices
+   * that the two are a quorum. The question may be of any age, so it proves nothing for other
+   * reads.
+   *
+   * <p>A voter can elect a later leader, lose its disk, and follow this leader again. Its earlier
+   * answers do not show that, so the question itself must name the recorded disk.
+   */
+  private boolean confirmsTerm(Progress asker, long diskId) {
+    ClusterConfiguration configuration = state.configuration();
+    Member member = configuration.member(asker.id);
+    return member.isDiskKnown()
+        && member.diskId() == diskId
+        && !asker.disk.isDoubted()
+        && state.hasCommittedInTerm()
+        && !configuration.isJoint()
+        && configuration.isVoter(asker.id)
+        && Quorum.isReached(
+            configuration, voter -> voter.equals(state.self) || voter.equals(asker.id));
   }
 
   /** Answers a question that this server cannot answer, or that comes from an earlier term. */
@@ -98,61 +168,66 @@ final class Reading {
     ReadRounds.answer(state, new Remote(request.from(), request.request()), -1);
   }
 
-  /** Handles the answer of the leader in the current term. */
+  /**
+   * Handles the answer of the leader in the current term. Its index also serves the earlier
+   * questions, because their reads too began before the answered question.
+   */
   void onReadIndexResponse(ReadIndexResponse response) {
-    Forwarded question = forwarded.get(response.request());
+    long request = response.request();
+    Forwarded question = forwarded.get(request);
     if (question == null || !question.leader.equals(response.from())) {
       return;
     }
-    forget(response.request());
     if (!response.isGranted()) {
-      fail(question.reads, Refusal.NOT_LEADER);
-    } else if (state.diskFull && response.index() > state.log.lastIndex()) {
+      fail(remove(forwarded.subMap(request, request + 1)), Refusal.NOT_LEADER);
+      return;
+    }
+    postponeRepetition();
+    List<ReadRequest> reads = remove(forwarded.headMap(request + 1));
+    if (state.diskFull && response.index() > state.log.lastIndex()) {
       // The leader sends no entries to this server, so the reads would wait for their timeouts.
-      fail(question.reads, Refusal.DISK_FULL);
+      fail(reads, Refusal.DISK_FULL);
     } else if (state.health.hangs(state.now)) {
-      fail(question.reads, Refusal.STALLED);
+      fail(reads, Refusal.STALLED);
     } else {
-      state.outbox.add(new Effect.ReadsReady(question.reads, response.index(), Long.MAX_VALUE));
+      state.outbox.add(new Effect.ReadsReady(reads, response.index(), Long.MAX_VALUE));
     }
   }
 
-  private void forget(long request) {
-    Forwarded question = forwarded.remove(request);
-    forwardedReads -= question == null ? 0 : question.reads.size();
+  /** Removes this view of the open questions, and returns their reads. */
+  private List<ReadRequest> remove(Map<Long, Forwarded> questions) {
+    List<ReadRequest> reads = new ArrayList<>();
+    questions.values().forEach(question -> reads.addAll(question.reads));
+    questions.clear();
+    forwardedReads -= reads.size();
+    return reads;
   }
 
   /**
    * Fails the reads that wait for a server which no longer leads. Asks the leader again if it has
-   * not answered for two heartbeats, because the question or the answer may be lost.
+   * not answered for two heartbeats, because the question or the answer may be lost. The repetition
+   * names no disk, because the leader may just have returned with an earlier release.
    */
   void retryOrFail() {
-    if (forwarded.isEmpty()) {
+    Map.Entry<Long, Forwarded> newest = forwarded.lastEntry();
+    if (newest == null) {
       return;
     }
-    for (long request : new ArrayList<>(forwarded.keySet())) {
-      @Nullable Forwarded question = forwarded.get(request);
-      if (question == null) {
-        continue;
-      }
-      if (question.term != state.currentTerm || !question.leader.equals(state.role.leader())) {
-        forget(request);
-        state.outbox.add(ReadRounds.refusal(question.reads, state.role));
-      } else if (state.now - question.at >= 2 * state.options.heartbeatInterval()) {
-        ask(request, new Forwarded(question.reads, question.leader, question.term, state.now));
-      }
+    Forwarded question = newest.getValue();
+    if (question.term != state.currentTerm || !question.leader.equals(state.role.leader())) {
+      state.outbox.add(ReadRounds.refusal(remove(forwarded), state.role));
+    } else if (state.now - repeatAt >= 0) {
+      postponeRepetition();
+      state.send(
+          new ReadIndex(state.logId, state.self, question.leader, question.term, newest.getKey()));
     }
   }
 
   /** Returns the time of the next repetition. Heartbeats cause it, except in a quiescent group. */
   long deadline() {
-    long deadline = Long.MAX_VALUE;
-    if (state.quiescentFollower.isQuiescent()) {
-      for (Forwarded question : forwarded.values()) {
-        deadline = Math.min(deadline, question.at + 2 * state.options.heartbeatInterval());
-      }
-    }
-    return deadline;
+    return state.quiescentFollower.isQuiescent() && !forwarded.isEmpty()
+        ? repeatAt
+        : Long.MAX_VALUE;
   }
 
   /** Answers the reads that this leader can answer now. */

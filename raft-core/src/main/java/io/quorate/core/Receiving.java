@@ -19,6 +19,7 @@ import io.quorate.message.PreVote;
 import io.quorate.message.PreVoteResponse;
 import io.quorate.message.ReadIndex;
 import io.quorate.message.ReadIndexResponse;
+import io.quorate.message.ReadQuestion;
 import io.quorate.message.RequestVote;
 import io.quorate.message.RequestVoteResponse;
 import io.quorate.message.SeedReport;
@@ -45,15 +46,37 @@ record Receiving(
     BacklogCheck backlogCheck,
     WaitCheck waitCheck,
     CommitCoalescing coalescing) {
+  private static final long NO_DISK = 0;
 
   void receive(Message message) {
     if (!message.to().equals(state.self) || !message.group().equals(state.logId.group())) {
       throw new ProtocolViolation("a message for another server: " + message);
     }
-    if (message instanceof ExtensionMessage extension && !WaitMessage.isReplacement(message)) {
+    if (!(message instanceof ExtensionMessage extension) || WaitMessage.isReplacement(message)) {
+      receiveByTerm(message, NO_DISK);
+    } else if (ReadQuestion.isIn(extension)) {
+      receiveQuestion(extension);
+    } else {
       receiveCheck(extension);
+    }
+  }
+
+  /** Handles a question under the same rules for forks and terms as one that names no disk. */
+  private void receiveQuestion(ExtensionMessage message) {
+    ReadQuestion question;
+    try {
+      question = ReadQuestion.of(message);
+    } catch (IllegalArgumentException e) {
+      state.outbox.add(new Effect.MessageIgnored(message, String.valueOf(e.getMessage())));
       return;
     }
+    receiveByTerm(
+        new ReadIndex(
+            message.log(), message.from(), message.to(), message.term(), question.request()),
+        question.diskId());
+  }
+
+  private void receiveByTerm(Message message, long askingDisk) {
     if (!forks.admits(message)) {
       return;
     }
@@ -97,7 +120,7 @@ record Receiving(
       state.become(new Follower(null));
     }
     if (message.term() == state.currentTerm) {
-      receiveOfCurrentTerm(message);
+      receiveOfCurrentTerm(message, askingDisk);
     } else {
       receiveOfEarlierTerm(message);
     }
@@ -163,7 +186,7 @@ record Receiving(
     }
   }
 
-  private void receiveOfCurrentTerm(Message message) {
+  private void receiveOfCurrentTerm(Message message, long askingDisk) {
     if (message instanceof AppendEntries request) {
       appending.onAppendEntries(request);
       waitCheck.onAppendEntries(request);
@@ -180,7 +203,7 @@ record Receiving(
     } else if (message instanceof InstallSnapshotResponse response) {
       acknowledgements.onInstallSnapshotResponse(response);
     } else if (message instanceof ReadIndex request) {
-      reading.onReadIndex(request);
+      reading.onReadIndex(request, askingDisk);
     } else if (message instanceof ReadIndexResponse response) {
       reading.onReadIndexResponse(response);
     } else if (message instanceof CopyEntries request) {

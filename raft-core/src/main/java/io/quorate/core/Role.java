@@ -134,6 +134,7 @@ sealed interface Role {
         if (follower.isLeaving()) {
           follower.snapshot.cancel(state.outbox);
           all.remove();
+          reads.forget(follower.id);
           removedSenders.put(follower.id, follower);
         }
       }

@@ -17,7 +17,7 @@ import io.quorate.model.NodeId;
  * chosen server stalls, the others get the entries after the delay, overtake it, and are chosen.
  *
  * <p>Nothing waits for a follower with callers or a heartbeat due, for learners, or during a
- * transfer or a membership change. Every linearizable read causes a heartbeat.
+ * transfer or a membership change. A read that needs held entries counts as a caller.
  *
  * <p>Nothing waits while the log has outcomes of failed commands, because each failure needs the
  * votes of the state machines.
@@ -62,7 +62,7 @@ record Thrift(NodeState state, LeadershipTransfer transfer) {
     return follower.isReplicating()
         && !follower.isPaused()
         && !follower.isHeartbeatDue()
-        && !follower.commit.hasCallers()
+        && !follower.commit.isAwaited()
         && state.log.isInMemory(follower.nextIndex())
         && state.configuration().isVoter(follower.id);
   }

@@ -21,7 +21,9 @@ public record ExtensionMessage(
     LogId log, NodeId from, NodeId to, long term, int kind, Bytes content) implements Message {
   @Override
   public long weight() {
-    return content.size();
+    // A leader whose memory is full of commands must still get the questions of reads.
+    boolean isQuestion = ReadQuestion.isIn(this) && content.size() <= ReadQuestion.WEIGHTLESS_BYTES;
+    return isQuestion ? 0 : content.size();
   }
 
   @Override

@@ -25,6 +25,7 @@ import io.quorate.message.PreVote;
 import io.quorate.message.PreVoteResponse;
 import io.quorate.message.ReadIndex;
 import io.quorate.message.ReadIndexResponse;
+import io.quorate.message.ReadQuestion;
 import io.quorate.message.RequestVote;
 import io.quorate.message.RequestVoteResponse;
 import io.quorate.message.TimeoutNow;
@@ -745,6 +746,14 @@ class QuiescenceTest {
     Server leader = quiescentLeader();
     leader.receive(new ReadIndex(LogId.FIRST, C, A, 2, 0));
     assertThat(leader.core.role()).isEqualTo(RaftRole.FOLLOWER);
+  }
+
+  @Test
+  @DisplayName("a question for a read index wakes a quiescent leader")
+  void askedForReadIndex() {
+    Server leader = quiescentLeader();
+    leader.receive(new ReadQuestion(7, 8).toMessage(LogId.FIRST, C, A, 1));
+    assertThat(leader.core.nextDeadline()).isLessThanOrEqualTo(leader.now);
   }
 
   @Test

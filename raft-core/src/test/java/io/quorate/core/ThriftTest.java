@@ -20,6 +20,8 @@ import io.quorate.message.AppendEntriesResponse.Accepted;
 import io.quorate.message.AppendEntriesResponse.Refused;
 import io.quorate.message.FollowerReport;
 import io.quorate.message.ReadIndex;
+import io.quorate.message.ReadIndexResponse;
+import io.quorate.message.ReadQuestion;
 import io.quorate.message.RequestVoteResponse;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
@@ -192,6 +194,17 @@ class ThriftTest {
     leader.receive(new ReadIndex(LogId.FIRST, C, A, 1, 1));
 
     assertThat(receivers(leader.flush())).containsExactly(C);
+  }
+
+  @Test
+  void aReadWithoutARoundEndsTheWait() {
+    start(Reconfiguration.withDiskIds(voters(A, B, C), new TreeMap<>(Map.of(C, 8L))), B, C);
+    commitWithoutC();
+    leader.receive(new ReadQuestion(1, 8).toMessage(LogId.FIRST, C, A, 1));
+
+    List<Effect> effects = leader.flush();
+    assertThat(receivers(effects)).containsExactly(C);
+    assertThat(sent(effects)).endsWith(new ReadIndexResponse(LogId.FIRST, A, C, 1, 1, last()));
   }
 
   @Test

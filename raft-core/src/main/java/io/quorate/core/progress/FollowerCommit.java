@@ -12,6 +12,9 @@ public final class FollowerCommit {
   /** Highest commit index that the leader has sent. */
   private long sent;
 
+  /** Index for which reads on the follower wait. It only hastens the news, and never raises it. */
+  private long readIndex;
+
   /** Time for which the follower has agreed to wait for a commit index, or 0. */
   private long agreedDelay;
 
@@ -91,6 +94,18 @@ public final class FollowerCommit {
   /** Returns whether the follower has sent commands whose commit it has not been told. */
   public boolean hasCallers() {
     return sent < forwarded.last();
+  }
+
+  /** Notes that reads on the follower wait for this committed entry. */
+  public void onRead(long index) {
+    readIndex = index;
+  }
+
+  /**
+   * Returns whether commands or reads on the follower wait for a commit that it has not been told.
+   */
+  public boolean isAwaited() {
+    return hasCallers() || sent < readIndex;
   }
 
   /** Returns whether a client of the follower may wait for this entry. */

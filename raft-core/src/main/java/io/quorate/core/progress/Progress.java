@@ -195,7 +195,7 @@ public final class Progress {
     long delay = Math.max(options.commitDelay(), commit.agreedDelay());
     // The callers of a slow commit send their next commands only after the acknowledgement.
     // A removed follower gets no later message.
-    return commit.hasCallers() || isLeaving ? sentAt : Math.max(sentAt, progressAt) + delay;
+    return commit.isAwaited() || isLeaving ? sentAt : Math.max(sentAt, progressAt) + delay;
   }
 
   /** Returns whether the follower must answer before the leader sends more entries. */

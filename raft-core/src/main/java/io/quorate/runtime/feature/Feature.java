@@ -4,6 +4,7 @@ package io.quorate.runtime.feature;
 import io.quorate.message.BacklogMessage;
 import io.quorate.message.ExtensionMessage;
 import io.quorate.message.PatienceMessage;
+import io.quorate.message.ReadQuestion;
 import io.quorate.message.StateCheck;
 import io.quorate.message.WaitMessage;
 import io.quorate.spi.LogStorage;
@@ -45,7 +46,10 @@ public enum Feature {
   STATUS_RELAY(10, false),
 
   /** The server tells whether its work waits, and helps to replace a slow leader. */
-  WAITS(11, false);
+  WAITS(11, false),
+
+  /** The server understands a question for a read index that names the sender's disk. */
+  READ_QUESTIONS(12, false);
 
   /** Position in {@link #toBits}. It never changes, and never gets a second meaning. */
   private final int bit;
@@ -69,7 +73,9 @@ public enum Feature {
    * Returns the feature whose part of a group's core handles this message, or null if none does.
    */
   public static @Nullable Feature handling(ExtensionMessage message) {
-    if (StateCheck.isIn(message)) {
+    if (ReadQuestion.isIn(message)) {
+      return READ_QUESTIONS;
+    } else if (StateCheck.isIn(message)) {
       return STATE_VERDICTS;
     } else if (BacklogMessage.isIn(message)) {
       return BACKLOGS;

@@ -20,6 +20,7 @@ import io.quorate.message.Message;
 import io.quorate.message.MessageCodec;
 import io.quorate.message.PatienceMessage;
 import io.quorate.message.Propose;
+import io.quorate.message.ReadQuestion;
 import io.quorate.message.StateCheck;
 import io.quorate.message.StateCheck.Blame;
 import io.quorate.message.StateCheck.Ruling;
@@ -102,6 +103,8 @@ class ExtensionPromiseTest {
             note(name, backlog, backlog.toMessage(LOG, A, B, 2), BacklogMessage::of));
     PatienceMessage patience = new PatienceMessage(50_000_000);
     note("patience", patience, patience.toMessage(LOG, A, B, 2), PatienceMessage::of);
+    ReadQuestion read = new ReadQuestion(9, 7);
+    note("question for a read index", read, read.toMessage(LOG, A, B, 2), ReadQuestion::of);
     for (WaitMessage.Signal type : WaitMessage.Signal.values()) {
       WaitMessage wait = new WaitMessage(type, 9, 7);
       note("wait " + type, wait, wait.toMessage(LOG, A, B, 2), WaitMessage::of);

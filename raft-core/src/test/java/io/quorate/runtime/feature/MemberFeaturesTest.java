@@ -162,7 +162,7 @@ class MemberFeaturesTest {
     support.receive(new ExtensionMessage(LogId.OF_SERVER, B, A, 0, 1, later));
     workers.runAll();
     Bytes answer =
-        new WireWriter().putLong(5).putLong(0b10000110001111111).putInt(0).toBytes();
+        new WireWriter().putLong(5).putLong(0b10001110001111111).putInt(0).toBytes();
     assertThat(transport.takeSent())
         .containsExactly(new ExtensionMessage(LogId.OF_SERVER, A, B, 0, 2, answer));
   }

@@ -65,6 +65,7 @@ enum Layer {
       return mutant.file().startsWith("session/")
           || mutant.file().startsWith("runtime/")
           || mutant.file().equals("core/progress/FailedCommandEvidence.java")
+          || mutant.name().startsWith("question-from-")
           || mutant.file().equals("core/Quiescence.java")
           || mutant.file().equals("core/clock/ClusterClock.java")
           || mutant.file().equals("core/Formation.java");

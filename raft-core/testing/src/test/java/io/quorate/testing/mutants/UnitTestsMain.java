@@ -24,6 +24,7 @@ final class UnitTestsMain {
         selectClass("io.quorate.core.EntryTimeTest"),
         selectClass("io.quorate.core.ClusterClockTest"),
         selectClass("io.quorate.core.OpenCommandsTest"),
+        selectClass("io.quorate.core.ReadQuestionTest"),
         selectClass("io.quorate.core.QuiescenceTest"),
         selectClass("io.quorate.core.ClusterFormationTest"));
     run(selectPackage("io.quorate.runtime"));

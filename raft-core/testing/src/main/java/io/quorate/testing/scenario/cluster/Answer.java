@@ -16,6 +16,7 @@ import io.quorate.message.Propose;
 import io.quorate.message.ProposeResponse;
 import io.quorate.message.ReadIndex;
 import io.quorate.message.ReadIndexResponse;
+import io.quorate.message.ReadQuestion;
 import io.quorate.message.RequestVote;
 import io.quorate.message.RequestVoteResponse;
 import io.quorate.message.SeedReport;
@@ -34,7 +35,7 @@ enum Answer {
   private static final Reader READER = new Reader();
 
   static Answer of(Message message) {
-    return message.dispatch(READER);
+    return ReadQuestion.isIn(message) ? NONE : message.dispatch(READER);
   }
 
   private static Answer of(boolean yes) {

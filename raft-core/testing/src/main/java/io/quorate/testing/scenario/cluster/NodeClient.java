@@ -26,9 +26,9 @@ public final class NodeClient {
   }
 
   /** Requests a linearizable read. */
-  public @Nullable String read(Node node, TrackedRead read) {
+  public @Nullable String read(Node node, TrackedRead read, boolean namesDisk) {
     node.requests().add(read);
-    return request(node, new Input.Reads(List.of(read)));
+    return request(node, new Input.Reads(List.of(read), namesDisk));
   }
 
   /** Requests a membership change. */

@@ -4,6 +4,7 @@ package io.quorate.testing.simulation.network;
 import io.quorate.message.ExtensionMessage;
 import io.quorate.message.Message;
 import io.quorate.message.PatienceMessage;
+import io.quorate.message.ReadQuestion;
 import io.quorate.message.SnapshotChunk;
 import io.quorate.message.SnapshotChunkResponse;
 import io.quorate.message.StateCheck;
@@ -294,7 +295,7 @@ public final class SimulatedNetwork {
   }
 
   private void send(Message message) {
-    if (message instanceof ExtensionMessage && !queuesExtensions) {
+    if (message instanceof ExtensionMessage && !queuesExtensions && !ReadQuestion.isIn(message)) {
       sendExtension(message);
       return;
     }
