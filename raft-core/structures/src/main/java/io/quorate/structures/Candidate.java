@@ -10,6 +10,7 @@ import io.quorate.structures.lease.Lease;
 import io.quorate.structures.lease.Shutdown;
 import io.quorate.structures.request.Failures;
 import io.quorate.structures.request.Scheduler;
+import io.quorate.structures.request.Scope;
 import io.quorate.structures.session.Session;
 import io.quorate.text.SafeLogger;
 import java.util.Optional;
@@ -26,7 +27,7 @@ public final class Candidate implements AutoCloseable {
   private final Session session;
   private final Acquisition.Wish wish;
   private final LeaderElection.Service service;
-  private final Session.Activity activity = this::resign;
+  private final Scope.Activity activity = this::resign;
   private final Object monitor = new Object();
 
   private boolean isClosed;
@@ -66,7 +67,7 @@ public final class Candidate implements AutoCloseable {
 
   static Candidate start(Session session, Acquisition.Wish wish, LeaderElection.Service service) {
     Candidate candidate = new Candidate(session, wish, service);
-    if (!session.register(candidate.activity)) {
+    if (!session.scope().register(candidate.activity)) {
       throw Failures.closed();
     }
     candidate.campaign();
@@ -125,7 +126,7 @@ public final class Candidate implements AutoCloseable {
   public void close() {
     CompletableFuture<?> resigned = resign();
     if (!session.scheduler().isCallbackThread()) {
-      session.awaitBriefly(resigned, Shutdown.GRACE);
+      session.scope().awaitBriefly(resigned, Shutdown.GRACE);
     }
   }
 
@@ -147,7 +148,7 @@ public final class Candidate implements AutoCloseable {
       end(last);
       left = last.released;
     }
-    return left.whenComplete((done, failure) -> session.unregister(activity));
+    return left.whenComplete((done, failure) -> session.scope().unregister(activity));
   }
 
   private void announce() {
@@ -161,7 +162,7 @@ public final class Candidate implements AutoCloseable {
       if (isClosed) {
         return;
       }
-      started = Acquisition.start(session, wish);
+      started = Acquisition.start(session.acquisitions(), wish);
       acquisition = started;
     }
     CompletableFuture<?> unused = started.result.whenComplete((granted, failure) -> {
@@ -193,8 +194,9 @@ public final class Candidate implements AutoCloseable {
   }
 
   private void failed(Throwable failure) {
-    if (!session.isClosing() && !(Failures.unwrap(failure) instanceof NodeStoppedException)) {
-      session.warn(wish.label() + " cannot join " + wish.lock(), failure);
+    if (!session.scope().isClosing()
+        && !(Failures.unwrap(failure) instanceof NodeStoppedException)) {
+      session.scope().warn(wish.label() + " cannot join " + wish.lock(), failure);
       session.scheduler().schedule(this::campaign, PAUSE_NANOS);
     }
   }

@@ -7,7 +7,7 @@ import io.quorate.OutcomeUnknownException;
 import io.quorate.RaftException;
 import io.quorate.structures.lease.Acquisition;
 import io.quorate.structures.lease.Lease;
-import io.quorate.structures.session.Request;
+import io.quorate.structures.request.Failures;
 import io.quorate.structures.session.Session;
 import io.quorate.structures.state.Bounds;
 import io.quorate.structures.state.LockName;
@@ -155,7 +155,7 @@ public final class FencedLock implements Lock {
     }
     session.scheduler().beginWait();
     try {
-      return enter(Request.join(request(Long.MAX_VALUE).result));
+      return enter(Failures.join(request(Long.MAX_VALUE).result));
     } finally {
       session.scheduler().endWait();
     }
@@ -183,7 +183,9 @@ public final class FencedLock implements Lock {
   /** Takes the lock like {@link #tryLock()}, and returns the token or {@link #INVALID_FENCE}. */
   public long tryLockAndGetFence() {
     long fence = reenter();
-    return fence != INVALID_FENCE ? fence : enter(Request.join(request(/* waitNanos= */ 0).result));
+    return fence != INVALID_FENCE
+        ? fence
+        : enter(Failures.join(request(/* waitNanos= */ 0).result));
   }
 
   /**
@@ -229,7 +231,7 @@ public final class FencedLock implements Lock {
     holds.get().compute(name.name(), (key, last) -> hold.outer);
     boolean wasHeld;
     try {
-      wasHeld = Request.join(session.keeper().release(hold.lease));
+      wasHeld = Failures.join(session.keeper().release(hold.lease));
     } catch (RaftException e) {
       throw new OutcomeUnknownException(
           Printable.line("the release of " + name + " is not confirmed: " + e.getMessage()));
@@ -341,7 +343,7 @@ public final class FencedLock implements Lock {
   private Acquisition request(long waitNanos) {
     session.requireMayBlock();
     return Acquisition.start(
-        session,
+        session.acquisitions(),
         new Acquisition.Wish(name, waitNanos, label, Thread.currentThread(), 0, /* version= */ 1));
   }
 

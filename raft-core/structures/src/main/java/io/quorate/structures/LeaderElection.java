@@ -100,7 +100,9 @@ public final class LeaderElection {
   public Subscription addListener(Consumer<Optional<Leader>> listener) {
     requireNonNull(listener, "listener");
     return new QueryListener(
-            session, new Question.Holder(name), holder -> listener.accept(leader(holder)))
+            session.listeners(),
+            new Question.Holder(name),
+            holder -> listener.accept(leader(holder)))
         .start();
   }
 

@@ -9,7 +9,6 @@ import io.quorate.structures.lease.Acquisition;
 import io.quorate.structures.lease.Lease;
 import io.quorate.structures.lease.LeaseShares;
 import io.quorate.structures.request.Failures;
-import io.quorate.structures.session.Request;
 import io.quorate.structures.session.Session;
 import io.quorate.structures.state.Bounds;
 import io.quorate.structures.state.LockName;
@@ -133,7 +132,7 @@ public final class LeasedLock {
    */
   public Optional<LockHandle> tryAcquire() {
     session.requireMayBlock();
-    return Request.join(request(/* waitNanos= */ 0).result).map(this::adopt);
+    return Failures.join(request(/* waitNanos= */ 0).result).map(this::adopt);
   }
 
   /**
@@ -214,7 +213,7 @@ public final class LeasedLock {
 
   @SuppressWarnings("FutureReturnValueIgnored") // Nobody waits for the cleanup, which is retried.
   private <T> CompletableFuture<T> async(long nanos, Function<Optional<LockHandle>, T> meaning) {
-    CompletableFuture<T> future = session.newWait();
+    CompletableFuture<T> future = session.scope().newWait();
     Acquisition acquisition = request(nanos);
     // The timer may end the wait, and must never run the user's stages.
     CompletableFuture<?> unused = acquisition
@@ -243,7 +242,8 @@ public final class LeasedLock {
 
   private Acquisition request(long waitNanos) {
     return Acquisition.start(
-        session, new Acquisition.Wish(name, waitNanos, label, null, leaseMillis, /* version= */ 2));
+        session.acquisitions(),
+        new Acquisition.Wish(name, waitNanos, label, null, leaseMillis, /* version= */ 2));
   }
 
   private LockHandle adopt(Lease lease) {

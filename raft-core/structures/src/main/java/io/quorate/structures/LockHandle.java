@@ -109,11 +109,14 @@ public final class LockHandle implements AutoCloseable {
     if (session.isClosed()) {
       throw lost();
     }
-    if (session.isLibraryThread()) {
+    if (session.scope().isLibraryThread()) {
       CompletableFuture<?> unused = send(0).whenComplete((wasHeld, failure) -> {
         if (failure != null || !wasHeld) {
-          session.warn(
-              "The release of " + this + " is not confirmed", failure == null ? lost() : failure);
+          session
+              .scope()
+              .warn(
+                  "The release of " + this + " is not confirmed",
+                  failure == null ? lost() : failure);
         }
       });
     } else if (!release()) {

@@ -4,6 +4,7 @@ package io.quorate.structures;
 import io.quorate.structures.lease.Lease;
 import io.quorate.structures.session.Session;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The lease on which the {@linkplain ReplicatedMap#withOwner ephemeral entries} of a process hang,
@@ -16,6 +17,27 @@ import java.util.concurrent.CompletableFuture;
 public final class ProcessLease {
   private final Session session;
   private final Lease lease;
+
+  /** The source that gives all callers the same object for the same lease. */
+  static final class Source {
+    private final Session session;
+    private @Nullable CompletableFuture<Lease> claim;
+    private @Nullable CompletableFuture<ProcessLease> view;
+
+    Source(Session session) {
+      this.session = session;
+    }
+
+    @SuppressWarnings("UndefinedEquals") // Each lease has a future of its own.
+    synchronized CompletableFuture<ProcessLease> current() {
+      CompletableFuture<Lease> present = session.processLeases().get();
+      if (view == null || !present.equals(claim)) {
+        view = present.thenApply(lease -> new ProcessLease(session, lease));
+        claim = present;
+      }
+      return view;
+    }
+  }
 
   ProcessLease(Session session, Lease lease) {
     this.session = session;

@@ -134,7 +134,8 @@ public final class ReplicatedMap<V> {
           "register does not work with withFence, withTtl or withOwner: use the map itself");
     }
     return new Registration<>(
-        RegisteredEntry.start(session, new MapKey(name, key), encode(value)), this::encode);
+        RegisteredEntry.start(session.registrations(), new MapKey(name, key), encode(value)),
+        this::encode);
   }
 
   /** Begins one write over several keys, with the token, time to live and owner of this view. */
@@ -302,7 +303,8 @@ public final class ReplicatedMap<V> {
    */
   public Subscription addListener(String key, Consumer<Versioned<V>> listener) {
     requireNonNull(listener, "listener");
-    return new QueryListener(session, lookup(key), state -> listener.accept(versioned(state)))
+    return new QueryListener(
+            session.listeners(), lookup(key), state -> listener.accept(versioned(state)))
         .start();
   }
 
@@ -328,7 +330,8 @@ public final class ReplicatedMap<V> {
     Bounds.keyOrEmpty(requireNonNull(prefix, "prefix"));
     requireNonNull(listener, "listener");
     return new PrefixSubscription(
-            session,
+            session.listeners(),
+            session.feeds(),
             name,
             prefix,
             key -> listener.accept(key.key(), versioned(key.value(), key.version())))

@@ -18,7 +18,6 @@ import io.quorate.structures.request.Failures;
 import io.quorate.structures.request.NodeGroup;
 import io.quorate.structures.request.ThreadScheduler;
 import io.quorate.structures.request.WriteTerms;
-import io.quorate.structures.session.Request;
 import io.quorate.structures.session.Session;
 import io.quorate.structures.state.Bounds;
 import io.quorate.structures.state.Command;
@@ -88,6 +87,7 @@ public final class Structures implements AutoCloseable {
 
   private final Session session;
   private final ConnectionMonitor connection;
+  private final ProcessLease.Source processLeases;
   private final @Nullable RaftNode<?, ?> node;
 
   /** Each instance is a holder of its own, even on one thread. */
@@ -97,7 +97,9 @@ public final class Structures implements AutoCloseable {
 
   Structures(Session session, @Nullable RaftNode<?, ?> node) {
     this.session = session;
-    this.connection = new ConnectionMonitor(session, session.keeper().length());
+    this.connection =
+        new ConnectionMonitor(session.listeners(), session.keeper().length());
+    this.processLeases = new ProcessLease.Source(session);
     this.node = node;
   }
 
@@ -161,14 +163,14 @@ public final class Structures implements AutoCloseable {
    */
   public ProcessLease processLease() throws InterruptedException {
     session.requireMayBlock();
-    CompletableFuture<ProcessLease> lease = session.processLeases().get(ProcessLease::new);
+    CompletableFuture<ProcessLease> lease = processLeases.current();
     session.scheduler().beginWait();
     try {
       boolean unused = Waits.await(lease, Long.MAX_VALUE);
     } finally {
       session.scheduler().endWait();
     }
-    return Request.join(lease);
+    return Failures.join(lease);
   }
 
   /** Returns the counter with this name. */
@@ -444,7 +446,7 @@ public final class Structures implements AutoCloseable {
     private static void publishLimits(NodeGroup group, Session session) {
       CompletableFuture<?> unused = group.publishLimits().whenComplete((done, failure) -> {
         if (failure != null && Failures.isTransient(failure)) {
-          session.retryLater(() -> publishLimits(group, session));
+          session.scope().retryLater(() -> publishLimits(group, session));
         }
       });
     }

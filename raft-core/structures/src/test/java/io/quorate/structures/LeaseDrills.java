@@ -91,7 +91,8 @@ record LeaseDrills(
 
   private List<SimulatedApplication> running() {
     return Stream.concat(members.stream(), remote.stream())
-        .filter(each -> each.home.process.isAlive() && !each.home.session.isClosing())
+        .filter(
+            each -> each.home.process.isAlive() && !each.home.session.scope().isClosing())
         .toList();
   }
 

@@ -198,6 +198,7 @@ class LeaseTest {
   }
 
   private Acquisition request(boolean waits) {
-    return Acquisition.start(process.session, new Acquisition.Wish(LOCK, waits, "", null));
+    return Acquisition.start(
+        process.session.acquisitions(), new Acquisition.Wish(LOCK, waits, "", null));
   }
 }

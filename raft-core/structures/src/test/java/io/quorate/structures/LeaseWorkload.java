@@ -115,7 +115,8 @@ final class LeaseWorkload implements Resident<Command, Result, StructuresMachine
     List<SimulatedApplication> members =
         embedded.stream().filter(each -> host.isMember(each.home.process)).toList();
     List<String> orphans = Stream.concat(embedded.stream(), remote.stream())
-        .filter(each -> !each.home.process.isAlive() || each.home.session.isClosing())
+        .filter(
+            each -> !each.home.process.isAlive() || each.home.session.scope().isClosing())
         .flatMap(each -> each.registered.stream())
         .toList();
     new LeaseDrills(host, oracle, members, remote, orphans, this::startRemote).run(scope, random);

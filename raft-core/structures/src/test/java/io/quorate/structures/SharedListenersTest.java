@@ -201,8 +201,8 @@ class SharedListenersTest {
     AtomicInteger attempts = new AtomicInteger();
     List<Boolean> heldMonitors = new ArrayList<>();
     process.beforeSchedule = () -> {
-      heldMonitors.add(
-          Thread.holdsLock(process.session.reads()) || Thread.holdsLock(process.session.feeds()));
+      heldMonitors.add(Thread.holdsLock(process.session.listeners().reads())
+          || Thread.holdsLock(process.session.feeds()));
       if (attempts.incrementAndGet() % 2 == 1) {
         throw new OutOfMemoryError();
       }

@@ -184,6 +184,7 @@ class ShutdownTest {
   }
 
   private Acquisition request(LockName name, Thread thread) {
-    return Acquisition.start(process.session, new Acquisition.Wish(name, true, "", thread));
+    return Acquisition.start(
+        process.session.acquisitions(), new Acquisition.Wish(name, true, "", thread));
   }
 }

@@ -33,7 +33,8 @@ class ShutdownWaitLimitTest {
 
   private CompletableFuture<Optional<Lease>> waitOn(Thread thread) {
     return Acquisition.start(
-            process.session, new Acquisition.Wish(LOCK, /* waits= */ true, "", thread))
+            process.session.acquisitions(),
+            new Acquisition.Wish(LOCK, /* waits= */ true, "", thread))
         .result;
   }
 

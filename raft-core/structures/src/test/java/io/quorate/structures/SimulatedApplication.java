@@ -130,7 +130,8 @@ final class SimulatedApplication {
 
   Acquisition request(String name, boolean waits) {
     return Acquisition.start(
-        home.session, new Acquisition.Wish(new LockName(false, name), waits, "", null));
+        home.session.acquisitions(),
+        new Acquisition.Wish(new LockName(false, name), waits, "", null));
   }
 
   /** Begins writes to a counter, without waiting for them. */
@@ -231,7 +232,8 @@ final class SimulatedApplication {
     registered.add(key);
     return home.session
         .processLeases()
-        .get(ProcessLease::new)
+        .get()
+        .thenApply(claim -> new ProcessLease(home.session, claim))
         .thenCompose(lease -> home.structures
             .map(SERVICES)
             .withOwner(lease)
@@ -329,7 +331,7 @@ final class SimulatedApplication {
   private void later(double leases, Runnable step) {
     home.schedule(
         () -> {
-          if (isChaos.getAsBoolean() && !home.session.isClosing()) {
+          if (isChaos.getAsBoolean() && !home.session.scope().isClosing()) {
             step.run();
           }
         },

@@ -4,9 +4,10 @@ package io.quorate.structures.lease;
 import io.quorate.UnavailableException;
 import io.quorate.concurrent.Waits;
 import io.quorate.structures.request.Failures;
+import io.quorate.structures.request.Poller;
 import io.quorate.structures.request.Scheduler;
-import io.quorate.structures.session.Request;
-import io.quorate.structures.session.Session;
+import io.quorate.structures.request.Scope;
+import io.quorate.structures.request.VersionGate;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.LockName;
 import io.quorate.structures.state.Question;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Each attempt has a claim of its own. An attempt with an unknown outcome is cancelled and never
  * resumed, so a request that arrives late cannot take the lock for a caller who has left.
  */
-public final class Acquisition implements Session.Activity {
+public final class Acquisition implements Scope.Activity {
   /** Renewals of a late grant, after which it is given back so that others can have the lock. */
   private static final int MAX_RENEWALS = 2;
 
@@ -38,13 +39,27 @@ public final class Acquisition implements Session.Activity {
   /** Completes when the cluster has first answered that the lock is taken. */
   private final CompletableFuture<Void> queued = new CompletableFuture<>();
 
-  private final Session session;
+  private final Context context;
+  private final Scope scope;
   private final LeaseKeeper keeper;
   private final Wish wish;
 
   private @Nullable Lease current;
   private @Nullable CompletableFuture<?> watch;
   private volatile boolean isEnded;
+
+  /**
+   * What the acquisitions of one session share.
+   *
+   * @param waiters another poller than that of the listeners, so that neither kind waits behind the
+   *     other
+   */
+  public record Context(
+      Scope scope,
+      LeaseKeeper keeper,
+      VersionGate gate,
+      Poller waiters,
+      Consumer<LockName> onGrant) {}
 
   /**
    * What the caller wants.
@@ -68,6 +83,11 @@ public final class Acquisition implements Session.Activity {
       this(lock, waits ? Long.MAX_VALUE : 0, label, thread, 0, 1);
     }
 
+    /** Returns the wish for a hidden claim, on which entries of maps hang. */
+    static Wish forEntries(LockName name, String label) {
+      return new Wish(name, /* waitNanos= */ Long.MAX_VALUE, label, null, 0, /* version= */ 3);
+    }
+
     public boolean waits() {
       return waitNanos > 0;
     }
@@ -77,21 +97,22 @@ public final class Acquisition implements Session.Activity {
     }
   }
 
-  private Acquisition(Session session, Wish wish) {
-    this.session = session;
-    this.keeper = session.keeper();
+  private Acquisition(Context context, Wish wish) {
+    this.context = context;
+    this.scope = context.scope();
+    this.keeper = context.keeper();
     this.wish = wish;
   }
 
-  public static Acquisition start(Session session, Wish wish) {
-    Acquisition acquisition = new Acquisition(session, wish);
-    if (!session.register(acquisition)) {
+  public static Acquisition start(Context context, Wish wish) {
+    Acquisition acquisition = new Acquisition(context, wish);
+    if (!context.scope().register(acquisition)) {
       acquisition.fail(Failures.closed());
     }
     CompletableFuture<?> unused = acquisition.result.whenComplete((lease, failure) -> {
-      session.unregister(acquisition);
+      context.scope().unregister(acquisition);
       if (failure == null && lease.isPresent()) {
-        session.noteGrant(wish.lock());
+        context.onGrant().accept(wish.lock());
       }
     });
     acquisition.attempt();
@@ -121,23 +142,23 @@ public final class Acquisition implements Session.Activity {
 
   /** Waits for the lease, and gives up after this time or at an interrupt. */
   public Optional<Lease> await(long nanos) throws InterruptedException {
-    session.scheduler().beginWait();
+    scope.scheduler().beginWait();
     try {
       if (!Waits.await(result, nanos)) {
         boolean unused =
             Waits.await(CompletableFuture.anyOf(result, queued), ROUND_TRIP.toNanos() - nanos);
       }
     } catch (InterruptedException e) {
-      session.awaitBriefly(abandon(), ROUND_TRIP);
+      scope.awaitBriefly(abandon(), ROUND_TRIP);
       throw e;
     } finally {
-      session.scheduler().endWait();
+      scope.scheduler().endWait();
     }
     CompletableFuture<?> left = giveUp();
     if (queued.isDone()) {
-      session.awaitBriefly(left, ROUND_TRIP);
+      scope.awaitBriefly(left, ROUND_TRIP);
     }
-    return Request.join(timedResult());
+    return Failures.join(timedResult());
   }
 
   /** Works like {@link #await}, without blocking. */
@@ -167,7 +188,7 @@ public final class Acquisition implements Session.Activity {
         CompletableFuture<?> unused = giveUp();
       }
     };
-    session.scheduler().schedule(next, step);
+    scope.scheduler().schedule(next, step);
   }
 
   /**
@@ -192,9 +213,9 @@ public final class Acquisition implements Session.Activity {
   }
 
   private void attempt() {
-    if (!session.gate().has(wish.version()) && !result.isDone()) {
+    if (!context.gate().has(wish.version()) && !result.isDone()) {
       then(
-          session.gate().pass(wish.version()),
+          context.gate().pass(wish.version()),
           open -> attempt(),
           e -> retryOrFail(e, this::attempt));
       return;
@@ -215,7 +236,7 @@ public final class Acquisition implements Session.Activity {
     Command request = new Command.Acquire(
         lease.id, wish.lock(), keeper.length().toMillis(), wish.waits(), wish.label());
     then(
-        session.group().propose(request).whenComplete((any, e) -> lease.requested.complete(null)),
+        scope.group().propose(request).whenComplete((any, e) -> lease.requested.complete(null)),
         applied -> answered(lease, applied.result()),
         failure -> {
           if (Failures.mayHaveApplied(failure)) {
@@ -247,7 +268,7 @@ public final class Acquisition implements Session.Activity {
       return;
     }
     // The timeout bounds how long a server that is cut off can hide a grant from a remote client.
-    CompletableFuture<Optional<Result>> change = session
+    CompletableFuture<Optional<Result>> change = context
         .waiters()
         .watch(new Question.Watch(new ClaimState(lease.id), ClaimState.WAITING), keeper.length());
     synchronized (this) {
@@ -303,7 +324,7 @@ public final class Acquisition implements Session.Activity {
   /** Returns whether the caller would lose the lock at once. A tiny lease may never be met. */
   private boolean isTooOld(long sentAt) {
     return wish.handleMillis() >= LeaseShares.MIN_RENEWED_MILLIS
-        && session.scheduler().nanos() - sentAt > LeaseShares.answerNanos(wish.handleMillis());
+        && scope.scheduler().nanos() - sentAt > LeaseShares.answerNanos(wish.handleMillis());
   }
 
   /**
@@ -313,10 +334,10 @@ public final class Acquisition implements Session.Activity {
     if (result.isDone()) {
       return;
     }
-    long sentAt = session.scheduler().nanos();
+    long sentAt = scope.scheduler().nanos();
     lease.mayBeHandle = true;
     then(
-        session.group().propose(new Command.Detach(lease.id, fence, wish.handleMillis())),
+        scope.group().propose(new Command.Detach(lease.id, fence, wish.handleMillis())),
         applied -> {
           if (!Failures.requireAccepted(applied.result()).isYes()) {
             CompletableFuture<?> unused = keeper.cancel(lease);
@@ -336,7 +357,7 @@ public final class Acquisition implements Session.Activity {
 
   private void attemptAgain() {
     if (wish.waits()) {
-      session.retryLater(this::attempt);
+      scope.retryLater(this::attempt);
     } else {
       result.complete(Optional.empty());
     }
@@ -347,8 +368,8 @@ public final class Acquisition implements Session.Activity {
       return;
     }
     if (wish.waits() && Failures.isTransient(failure)) {
-      session.warn("Still waiting for " + wish.lock(), failure);
-      session.retryLater(step);
+      scope.warn("Still waiting for " + wish.lock(), failure);
+      scope.retryLater(step);
     } else {
       fail(failure);
     }

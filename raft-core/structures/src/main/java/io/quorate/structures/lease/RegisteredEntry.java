@@ -6,9 +6,9 @@ import io.quorate.concurrent.Waits;
 import io.quorate.model.Bytes;
 import io.quorate.structures.request.Failures;
 import io.quorate.structures.request.Scheduler;
+import io.quorate.structures.request.Scope;
 import io.quorate.structures.request.Ticker;
 import io.quorate.structures.request.WriteTerms;
-import io.quorate.structures.session.Session;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.Condition;
 import io.quorate.structures.state.MapKey;
@@ -33,10 +33,11 @@ import org.jspecify.annotations.Nullable;
  * key is absent or has not yet had the newest value. The write demands the state that was read, so
  * that a late one cannot undo a later update.
  */
-public final class RegisteredEntry implements Session.Activity {
+public final class RegisteredEntry implements Scope.Activity {
   private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(3);
 
-  private final Session session;
+  private final RegistrationContext context;
+  private final Scope scope;
   private final MapKey key;
   private final Runnable round = this::beginRound;
   private final Runnable roundSoon;
@@ -63,19 +64,20 @@ public final class RegisteredEntry implements Session.Activity {
   /** Why the registration has ended, or null. */
   private @Nullable RuntimeException end;
 
-  private RegisteredEntry(Session session, MapKey key, Bytes value) {
-    this.session = session;
+  private RegisteredEntry(RegistrationContext context, MapKey key, Bytes value) {
+    this.context = context;
+    this.scope = context.scope;
     this.key = key;
     this.value = value;
-    this.roundSoon = session.scheduler().trigger(round);
+    this.roundSoon = scope.scheduler().trigger(round);
   }
 
-  public static RegisteredEntry start(Session session, MapKey key, Bytes value) {
-    RegisteredEntry entry = new RegisteredEntry(session, key, value);
-    if (!session.register(entry)) {
+  public static RegisteredEntry start(RegistrationContext context, MapKey key, Bytes value) {
+    RegisteredEntry entry = new RegisteredEntry(context, key, value);
+    if (!context.scope.register(entry)) {
       throw Failures.closed();
     }
-    session.scheduler().repeat(entry.round, 0, entry::nextTickNanos);
+    context.scope.scheduler().repeat(entry.round, 0, entry::nextTickNanos);
     return entry;
   }
 
@@ -86,14 +88,14 @@ public final class RegisteredEntry implements Session.Activity {
   }
 
   public synchronized CompletableFuture<Void> whenWritten() {
-    CompletableFuture<Void> future = session.newWait();
+    CompletableFuture<Void> future = scope.newWait();
     if (end != null) {
       future.completeExceptionally(end);
     } else if (written == wanted) {
       future.complete(null);
     } else {
       if (!waits.containsKey(wanted)) {
-        session.scheduler().schedule(round, 0);
+        scope.scheduler().schedule(round, 0);
       }
       return waits.computeIfAbsent(wanted, first -> future).copy();
     }
@@ -102,8 +104,8 @@ public final class RegisteredEntry implements Session.Activity {
 
   public void close() {
     CompletableFuture<?> removed = endWith(new IllegalStateException("the registration is closed"));
-    if (!session.scheduler().isCallbackThread()) {
-      session.awaitBriefly(removed, CLOSE_PATIENCE);
+    if (!scope.scheduler().isCallbackThread()) {
+      scope.awaitBriefly(removed, CLOSE_PATIENCE);
     }
   }
 
@@ -122,13 +124,13 @@ public final class RegisteredEntry implements Session.Activity {
     }
     CompletableFuture<?> removed =
         last == null ? CompletableFuture.completedFuture(null) : last.abandon();
-    session.unregister(this);
+    scope.unregister(this);
     tell(Long.MAX_VALUE, reason);
     return removed;
   }
 
   private synchronized long nextTickNanos() {
-    long nanos = session.keeper().length().toNanos() / 4;
+    long nanos = context.keeper.length().toNanos() / 4;
     return end == null ? Math.min(nanos, Scheduler.MAX_DELAY_NANOS) : Ticker.STOP;
   }
 
@@ -150,18 +152,10 @@ public final class RegisteredEntry implements Session.Activity {
       return CompletableFuture.failedFuture(end);
     }
     if (claim == null || hasEnded(claim.result)) {
-      claim = Acquisition.start(
-          session,
-          new Acquisition.Wish(
-              session.newRegistrationName(),
-              /* waitNanos= */ Long.MAX_VALUE,
-              session.label(),
-              null,
-              0,
-              /* version= */ 3));
+      claim = context.newClaim();
       CompletableFuture<?> unused = claim
           .result
-          .thenCompose(granted -> session.keeper().keepAsRegistration(granted.orElseThrow()))
+          .thenCompose(granted -> context.keeper.keepAsRegistration(granted.orElseThrow()))
           .thenRun(roundSoon);
     }
     return claim.result.thenApply(Optional::orElseThrow);
@@ -170,13 +164,13 @@ public final class RegisteredEntry implements Session.Activity {
   private boolean hasEnded(CompletableFuture<Optional<Lease>> grant) {
     return grant.isDone()
         && (grant.isCompletedExceptionally()
-            || Waits.join(grant).filter(session.keeper()::isHeld).isEmpty());
+            || Waits.join(grant).filter(context.keeper::isHeld).isEmpty());
   }
 
   private CompletableFuture<Boolean> checkInTurn(Lease lease) {
     CompletableFuture<Lease> turn = new CompletableFuture<>();
     CompletableFuture<Boolean> checked = turn.thenCompose(this::check);
-    session.registrationChecks().submit(() -> {
+    context.checks.submit(() -> {
       turn.complete(lease);
       return checked;
     });
@@ -190,7 +184,7 @@ public final class RegisteredEntry implements Session.Activity {
       overwrites = written < wanted;
     }
     Question question = overwrites ? new Question.Lookup(key) : new Question.Contains(key);
-    return session.group().read(question).thenCompose(seen -> {
+    return scope.group().read(question).thenCompose(seen -> {
       if (!seen.isYes()) {
         return write(lease, Condition.ABSENT);
       }
@@ -212,10 +206,10 @@ public final class RegisteredEntry implements Session.Activity {
       write = new WriteTerms(Command.NO_FENCE, 0, lease.fence)
           .write(key, condition, value, /* returnsPrevious= */ false);
     }
-    return session.group().propose(write).thenApply(applied -> {
+    return scope.group().propose(write).thenApply(applied -> {
       Result result = applied.result();
       if (result.status() == Result.Status.STALE_FENCE) {
-        session.keeper().forget(lease);
+        context.keeper.forget(lease);
         return false;
       }
       if (Failures.requireAccepted(result).isYes()) {
@@ -244,10 +238,10 @@ public final class RegisteredEntry implements Session.Activity {
     } else if (isDone && isBehind) {
       roundSoon.run();
     } else if (!isDone && (isBehind || cause == null)) {
-      session.retryLater(round);
+      scope.retryLater(round);
     }
     if (cause != null) {
-      session.warn("Cannot confirm the registration of " + key, cause);
+      scope.warn("Cannot confirm the registration of " + key, cause);
     }
   }
 
@@ -260,7 +254,7 @@ public final class RegisteredEntry implements Session.Activity {
       head.clear();
     }
     for (CompletableFuture<Void> future : due) {
-      session.scheduler().leaseCallbacks().execute(() -> {
+      scope.scheduler().leaseCallbacks().execute(() -> {
         if (failure == null) {
           future.complete(null);
         } else {

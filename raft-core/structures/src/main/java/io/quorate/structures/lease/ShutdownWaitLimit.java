@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.structures.lease;
 
-import io.quorate.structures.session.Session;
+import io.quorate.structures.request.Scope;
 import io.quorate.structures.state.LockName;
 import java.time.Duration;
 import java.util.HashSet;
@@ -27,14 +27,23 @@ public final class ShutdownWaitLimit {
   /** Waits for one lock that follow each other without a grant, as those of a loop do. */
   private record Streak(long since, long seenAt) {}
 
-  private final Session session;
+  private final Scope scope;
+  private final LeaseKeeper keeper;
+  private final HandleKeeper handles;
   private final Thread closer;
   private final Predicate<Acquisition.Wish> isLimited;
   private final Map<LockName, Streak> streaks = new ConcurrentHashMap<>();
 
   /** The locks of the closing thread count as somebody else's, because it cannot release them. */
-  public ShutdownWaitLimit(Session session, Thread closer, Predicate<Acquisition.Wish> isLimited) {
-    this.session = session;
+  public ShutdownWaitLimit(
+      Scope scope,
+      LeaseKeeper keeper,
+      HandleKeeper handles,
+      Thread closer,
+      Predicate<Acquisition.Wish> isLimited) {
+    this.scope = scope;
+    this.keeper = keeper;
+    this.handles = handles;
     this.closer = closer;
     this.isLimited = isLimited;
   }
@@ -45,26 +54,26 @@ public final class ShutdownWaitLimit {
 
   /** Ends the waits that are beyond the limit, from now until the session closes. */
   public void enforce() {
-    if (session.isClosing()) {
+    if (scope.isClosing()) {
       return;
     }
-    long now = session.scheduler().nanos();
+    long now = scope.scheduler().nanos();
     streaks.values().removeIf(streak -> now - streak.seenAt > FOR_A_HOLDER.toNanos());
     Holders holders = findHolders();
-    for (Session.Activity activity : session.activities()) {
+    for (Scope.Activity activity : scope.activities()) {
       if (activity instanceof Acquisition wait && isOverdue(wait, holders, now)) {
         wait.end();
       }
     }
-    session.scheduler().schedule(this::enforce, POLL.toNanos());
+    scope.scheduler().schedule(this::enforce, POLL.toNanos());
   }
 
   /** The locks that this process is going to release, and the threads that hold them. */
   private record Holders(Set<LockName> locks, Set<Thread> threads) {}
 
   private Holders findHolders() {
-    Holders holders = new Holders(new HashSet<>(session.handles().heldLocks()), new HashSet<>());
-    for (Lease lease : session.keeper().inUse()) {
+    Holders holders = new Holders(new HashSet<>(handles.heldLocks()), new HashSet<>());
+    for (Lease lease : keeper.inUse()) {
       // A leader of an election resigns only when the structures close.
       if (lease.thread != null && !lease.thread.equals(closer)) {
         holders.locks.add(lease.lock);

@@ -6,8 +6,8 @@ import io.quorate.structures.ConnectionState;
 import io.quorate.structures.Subscription;
 import io.quorate.structures.request.Failures;
 import io.quorate.structures.request.Scheduler;
+import io.quorate.structures.request.Scope;
 import io.quorate.structures.request.Ticker;
-import io.quorate.structures.session.Session;
 import io.quorate.structures.state.Question;
 import io.quorate.text.SafeLogger;
 import java.time.Duration;
@@ -36,7 +36,8 @@ public final class ConnectionMonitor {
   private static final long MAX_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(5);
   private static final int TICKS_IN_PERIOD = 5;
 
-  private final Session session;
+  private final ListenerContext context;
+  private final Scope scope;
   private final Scheduler scheduler;
   private final long periodNanos;
   private final Set<Listener> listeners = new LinkedHashSet<>();
@@ -51,9 +52,10 @@ public final class ConnectionMonitor {
   /** The last read. Only the timer uses this field. */
   private CompletableFuture<?> read = CompletableFuture.completedFuture(null);
 
-  public ConnectionMonitor(Session session, Duration lease) {
-    this.session = session;
-    this.scheduler = session.scheduler();
+  public ConnectionMonitor(ListenerContext context, Duration lease) {
+    this.context = context;
+    this.scope = context.scope();
+    this.scheduler = scope.scheduler();
     this.periodNanos = Math.max(MIN_PERIOD_NANOS, Math.min(lease.toNanos() / 4, MAX_PERIOD_NANOS));
   }
 
@@ -92,7 +94,7 @@ public final class ConnectionMonitor {
     }
     if (isReadDue && read.isDone()) {
       long sentAt = scheduler.nanos();
-      read = Failures.attempt(() -> session.group().read(PROBE))
+      read = Failures.attempt(() -> scope.group().read(PROBE))
           .whenComplete((result, failure) -> onAnswer(sentAt, failure));
     }
   }
@@ -102,8 +104,8 @@ public final class ConnectionMonitor {
       confirm(sentAt);
     } else if (Failures.unwrap(failure) instanceof NodeStoppedException) {
       hasNodeStopped = true;
-    } else if (!session.isClosing()) {
-      session.warn("The cluster does not confirm the connection", failure);
+    } else if (!scope.isClosing()) {
+      scope.warn("The cluster does not confirm the connection", failure);
     }
   }
 
@@ -132,7 +134,7 @@ public final class ConnectionMonitor {
     private boolean isRunning;
 
     Listener(Consumer<ConnectionState> consumer) {
-      super(ConnectionMonitor.this.session);
+      super(ConnectionMonitor.this.context);
       this.consumer = consumer;
     }
 

@@ -3,7 +3,6 @@ package io.quorate.structures.listener;
 
 import io.quorate.NodeStoppedException;
 import io.quorate.structures.request.Failures;
-import io.quorate.structures.session.Session;
 import io.quorate.text.SafeLogger;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -20,8 +19,8 @@ public abstract class ListenerLifecycle extends RegisteredListener {
 
   private final Object subject;
 
-  ListenerLifecycle(Session session, Object subject) {
-    super(session);
+  ListenerLifecycle(ListenerContext context, Object subject) {
+    super(context);
     this.subject = subject;
   }
 
@@ -35,13 +34,13 @@ public abstract class ListenerLifecycle extends RegisteredListener {
 
   @Override
   public final CompletableFuture<Void> whenReady() {
-    session.scheduler().expectWait(ready); // A future does not learn of a wait through allOf.
+    scope.scheduler().expectWait(ready); // A future does not learn of a wait through allOf.
     return ready.copy();
   }
 
   @Override
   final void leave() {
-    session.reads().withdraw(this);
+    context.reads().withdraw(this);
     onClosed();
   }
 
@@ -61,10 +60,10 @@ public abstract class ListenerLifecycle extends RegisteredListener {
 
   final void onFailure(Throwable failure) {
     if (!isClosed()) {
-      session.retryListener(subject, failure, this::proceed);
+      scope.retryListener(subject, failure, this::proceed);
     }
     if (!ready.isDone() && Failures.unwrap(failure) instanceof NodeStoppedException stopped) {
-      session.scheduler().callbacks().execute(() -> ready.completeExceptionally(stopped));
+      scope.scheduler().callbacks().execute(() -> ready.completeExceptionally(stopped));
     }
   }
 

@@ -4,7 +4,7 @@ package io.quorate.structures.listener;
 import static java.util.Objects.requireNonNull;
 
 import io.quorate.structures.listener.PrefixSubscription.Next;
-import io.quorate.structures.session.Session;
+import io.quorate.structures.request.Scope;
 import io.quorate.structures.state.Page;
 import io.quorate.structures.state.Question;
 import io.quorate.structures.state.Result;
@@ -33,7 +33,9 @@ final class MapFeed {
   private static final long NO_CURSOR = Long.MIN_VALUE;
 
   final String prefix;
-  private final Session session;
+  private final ListenerContext context;
+  private final Scope scope;
+  private final Object monitor;
   private final String map;
   private final NavigableMap<String, Set<PrefixSubscription>> byPrefix = new TreeMap<>();
   private final Set<PrefixSubscription> ahead = new LinkedHashSet<>();
@@ -47,11 +49,13 @@ final class MapFeed {
 
   private volatile @Nullable CompletableFuture<?> watch;
 
-  MapFeed(Session session, String map, String prefix) {
-    this.session = session;
+  MapFeed(ListenerContext context, Object monitor, String map, String prefix) {
+    this.context = context;
+    this.scope = context.scope();
+    this.monitor = monitor;
     this.map = map;
     this.prefix = prefix;
-    this.watchAgain = session.scheduler().trigger(nextWatch);
+    this.watchAgain = scope.scheduler().trigger(nextWatch);
   }
 
   static String describe(String map, String prefix) {
@@ -79,14 +83,14 @@ final class MapFeed {
     }
     if (byPrefix.isEmpty()) {
       isEnded = true;
-      session.scheduler().schedule(this::cancel, 0);
+      scope.scheduler().schedule(this::cancel, 0);
     }
     return isEnded;
   }
 
   /** Watches on the timer, because watches that end at once would otherwise nest. */
   void watchSoon() {
-    session.scheduler().schedule(nextWatch, 0);
+    scope.scheduler().schedule(nextWatch, 0);
   }
 
   private void cancel() {
@@ -101,8 +105,8 @@ final class MapFeed {
       return;
     }
     Question question = new Question.Changes(map, prefix, cursor);
-    CompletableFuture<Optional<Result>> change = session
-        .listeners()
+    CompletableFuture<Optional<Result>> change = context
+        .watches()
         .watch(new Question.Watch(question, mustCatchUp ? NO_CURSOR : cursor), WATCH_TIME);
     watch = change;
     CompletableFuture<?> unused = change
@@ -112,20 +116,20 @@ final class MapFeed {
           if (failure == null) {
             watchAgain.run();
           } else if (!isEnded) {
-            session.retryListener(describe(map, prefix), failure, nextWatch);
+            scope.retryListener(describe(map, prefix), failure, nextWatch);
           }
         });
   }
 
   private void onSilence() {
-    synchronized (session.feeds()) {
+    synchronized (monitor) {
       mustCatchUp = !ahead.isEmpty();
     }
   }
 
   private void wakeAhead(long upTo) {
     List<PrefixSubscription> readers;
-    synchronized (session.feeds()) {
+    synchronized (monitor) {
       readers = new ArrayList<>(ahead.size());
       ahead.removeIf(listener -> {
         if (listener.onFeedAt(upTo) == Next.ASK) {
@@ -152,7 +156,7 @@ final class MapFeed {
   private void onPage(SharedReads.Answer page) {
     List<Runnable> calls;
     List<PrefixSubscription> readers;
-    synchronized (session.feeds()) {
+    synchronized (monitor) {
       List<Offer> offers = new ArrayList<>();
       match(page).forEach((own, keys) -> {
         SharedReads.Answer part = new SharedReads.Answer(page.result(), keys);
@@ -161,7 +165,7 @@ final class MapFeed {
       });
       calls = new ArrayList<>(offers.size());
       readers = new ArrayList<>(offers.size());
-      boolean offersKeys = page.result().isYes() && session.reads().hasRoom();
+      boolean offersKeys = page.result().isYes() && context.reads().hasRoom();
       long before = cursor;
       cursor = page.result().number();
       for (int i = 0; i < offers.size(); i++) {
@@ -174,7 +178,7 @@ final class MapFeed {
         }
       }
     }
-    session.reads().deliver(page, calls);
+    context.reads().deliver(page, calls);
     askFor(readers);
     wakeAhead(mustCatchUp ? Long.MAX_VALUE : cursor);
     mustCatchUp = false;

@@ -34,7 +34,7 @@ public final class MapFeeds {
         .orElse(null);
     if (feed == null) {
       boolean hasRoom = count < MAX_NARROW_FEEDS || feeds.size() < MIN_NARROW_FEEDS;
-      feed = new MapFeed(listener.session, listener.map, hasRoom ? listener.prefix : "");
+      feed = new MapFeed(listener.context, this, listener.map, hasRoom ? listener.prefix : "");
       feed.watchSoon();
       feeds.add(feed);
       count++;

@@ -4,7 +4,6 @@ package io.quorate.structures.listener;
 import static java.util.Objects.requireNonNull;
 
 import io.quorate.concurrent.MemoryRetry;
-import io.quorate.structures.session.Session;
 import io.quorate.structures.state.Page;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -56,13 +55,17 @@ public final class PrefixSubscription extends ListenerLifecycle {
   private boolean isUpToDate;
 
   public PrefixSubscription(
-      Session session, String map, String prefix, Consumer<Page.Key> listener) {
-    super(session, MapFeed.describe(map, prefix));
+      ListenerContext context,
+      MapFeeds feeds,
+      String map,
+      String prefix,
+      Consumer<Page.Key> listener) {
+    super(context, MapFeed.describe(map, prefix));
     this.map = map;
     this.prefix = prefix;
-    this.feeds = session.feeds();
+    this.feeds = feeds;
     this.view = new PrefixView(map, prefix, key -> call(listener, key));
-    this.askNext = MemoryRetry.runnable(() -> session.reads().ask(view.next(), this));
+    this.askNext = MemoryRetry.runnable(() -> context.reads().ask(view.next(), this));
   }
 
   @Override

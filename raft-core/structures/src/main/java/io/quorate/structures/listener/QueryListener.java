@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.structures.listener;
 
-import io.quorate.structures.session.Session;
 import io.quorate.structures.state.Question;
 import io.quorate.structures.state.Result;
 import java.time.Duration;
@@ -25,8 +24,8 @@ public final class QueryListener extends ListenerLifecycle {
   private volatile long known = NOTHING_KNOWN;
   private volatile @Nullable CompletableFuture<?> watch;
 
-  public QueryListener(Session session, Question question, Consumer<Result> listener) {
-    super(session, question);
+  public QueryListener(ListenerContext context, Question question, Consumer<Result> listener) {
+    super(context, question);
     this.question = question;
     this.listener = listener;
   }
@@ -37,7 +36,7 @@ public final class QueryListener extends ListenerLifecycle {
       return;
     }
     CompletableFuture<Optional<Result>> change =
-        session.listeners().watch(new Question.Watch(question, known), WATCH_TIME);
+        context.watches().watch(new Question.Watch(question, known), WATCH_TIME);
     watch = change;
     if (isClosed()) {
       change.cancel(false);
@@ -60,11 +59,11 @@ public final class QueryListener extends ListenerLifecycle {
 
   private void onChange(SharedReads.Answer answer) {
     if (answer.bytes() <= SMALL_BYTES) {
-      session.scheduler().callbacks().execute(callFor(answer));
-    } else if (session.reads().hasRoom()) {
-      session.reads().deliver(answer, List.of(callFor(answer)));
+      scope.scheduler().callbacks().execute(callFor(answer));
+    } else if (context.reads().hasRoom()) {
+      context.reads().deliver(answer, List.of(callFor(answer)));
     } else {
-      session.reads().ask(question, this);
+      context.reads().ask(question, this);
     }
   }
 

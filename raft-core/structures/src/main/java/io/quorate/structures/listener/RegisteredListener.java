@@ -4,19 +4,21 @@ package io.quorate.structures.listener;
 import io.quorate.structures.LimitExceededException;
 import io.quorate.structures.Subscription;
 import io.quorate.structures.request.Failures;
-import io.quorate.structures.session.Session;
+import io.quorate.structures.request.Scope;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** A listener of any kind, which has one of the places of its session until either is closed. */
-public abstract class RegisteredListener implements Subscription, Session.Activity {
-  final Session session;
+public abstract class RegisteredListener implements Subscription, Scope.Activity {
+  final ListenerContext context;
+  final Scope scope;
   final CompletableFuture<Void> ready;
   private final AtomicBoolean isClosed = new AtomicBoolean();
 
-  RegisteredListener(Session session) {
-    this.session = session;
-    this.ready = session.newWait();
+  RegisteredListener(ListenerContext context) {
+    this.context = context;
+    this.scope = context.scope();
+    this.ready = scope.newWait();
   }
 
   /** Asks for the first or the next news. */
@@ -26,11 +28,11 @@ public abstract class RegisteredListener implements Subscription, Session.Activi
   abstract void leave();
 
   public final Subscription start() {
-    if (!session.listenerPlaces().tryAcquire()) {
-      throw new LimitExceededException("the limit of " + session.group().maxListeners()
+    if (!context.places().tryAcquire()) {
+      throw new LimitExceededException("the limit of " + scope.group().maxListeners()
           + " listeners of these Structures is reached");
     }
-    if (!session.register(this)) {
+    if (!scope.register(this)) {
       close();
       throw Failures.closed();
     }
@@ -41,8 +43,8 @@ public abstract class RegisteredListener implements Subscription, Session.Activi
   @Override
   public final void close() {
     if (!isClosed.getAndSet(true)) {
-      session.listenerPlaces().release();
-      session.unregister(this);
+      context.places().release();
+      scope.unregister(this);
       leave();
       if (!ready.isDone()) {
         ready.completeExceptionally(new IllegalStateException("the listener is closed"));

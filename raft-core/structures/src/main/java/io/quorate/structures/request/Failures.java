@@ -5,6 +5,7 @@ import io.quorate.CommandFailedException;
 import io.quorate.NodeStoppedException;
 import io.quorate.RaftException;
 import io.quorate.concurrent.MemoryRetry;
+import io.quorate.concurrent.Waits;
 import io.quorate.structures.LimitExceededException;
 import io.quorate.structures.LockOwnershipLostException;
 import io.quorate.structures.state.Result;
@@ -27,6 +28,15 @@ public final class Failures {
         failure instanceof CompletionException || failure instanceof ExecutionException;
     Throwable cause = isWrapper && failure.getCause() != null ? failure.getCause() : failure;
     return cause instanceof RuntimeException unchecked ? unchecked : new CompletionException(cause);
+  }
+
+  /** Waits without regard to interrupts, and throws the exception of the future itself. */
+  public static <T> T join(CompletableFuture<T> future) {
+    try {
+      return Waits.join(future);
+    } catch (CompletionException e) {
+      throw unwrap(e);
+    }
   }
 
   public static boolean mayHaveApplied(Throwable failure) {

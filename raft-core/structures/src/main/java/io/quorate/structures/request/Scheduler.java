@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.structures.request;
 
-import io.quorate.structures.session.Session;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/** The clock and the threads of a {@link Session}, which tests replace by virtual time. */
+/** The clock and the threads of a session, which tests replace by virtual time. */
 public interface Scheduler extends Ticker {
   /** A task cannot be cancelled, so a longer wait takes steps that let go of what has ended. */
   long MAX_DELAY_NANOS = 10_000_000_000L;

@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.structures.session;
 
-import io.quorate.concurrent.Waits;
 import io.quorate.structures.request.Failures;
 import io.quorate.structures.state.Result;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -20,15 +18,6 @@ public record Request<T>(
   /** Waits for the result, and decodes it on this thread, where a slow codec delays nobody else. */
   public T await() {
     session.requireMayBlock();
-    return meaning.apply(join(sender.get()));
-  }
-
-  /** Waits without regard to interrupts, and throws the exception of the future itself. */
-  public static <T> T join(CompletableFuture<T> future) {
-    try {
-      return Waits.join(future);
-    } catch (CompletionException e) {
-      throw Failures.unwrap(e);
-    }
+    return meaning.apply(Failures.join(sender.get()));
   }
 }

@@ -2,25 +2,21 @@
 package io.quorate.structures.session;
 
 import io.quorate.Applied;
-import io.quorate.NodeStoppedException;
-import io.quorate.concurrent.Waits;
-import io.quorate.spi.RequestFuture;
-import io.quorate.structures.Structures;
 import io.quorate.structures.lease.Acquisition;
 import io.quorate.structures.lease.ClaimRemover;
 import io.quorate.structures.lease.HandleKeeper;
 import io.quorate.structures.lease.LeaseKeeper;
 import io.quorate.structures.lease.ProcessLeaseKeeper;
+import io.quorate.structures.lease.RegistrationContext;
 import io.quorate.structures.lease.Shutdown;
 import io.quorate.structures.lease.ShutdownWaitLimit;
+import io.quorate.structures.listener.ListenerContext;
 import io.quorate.structures.listener.MapFeeds;
-import io.quorate.structures.listener.SharedReads;
-import io.quorate.structures.listener.SharedWatches;
 import io.quorate.structures.request.Failures;
 import io.quorate.structures.request.Group;
 import io.quorate.structures.request.Poller;
 import io.quorate.structures.request.Scheduler;
-import io.quorate.structures.request.Throttle;
+import io.quorate.structures.request.Scope;
 import io.quorate.structures.request.VersionGate;
 import io.quorate.structures.request.WriteQueue;
 import io.quorate.structures.state.Command;
@@ -31,67 +27,42 @@ import io.quorate.text.LogQueue;
 import io.quorate.text.SafeLogger;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What all structures of one {@link Structures} share. Safe for use by any thread. */
+/** What all structures of one {@code Structures} share. Safe for use by any thread. */
 public final class Session {
   private static final SafeLogger LOG = SafeLogger.queued(Session.class);
-  private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
-  private static final long WARNING_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final Group group;
   private final Scheduler scheduler;
   private final ClaimRemover remover;
   private final LeaseKeeper keeper;
-  private final CompletableFuture<?> probe;
   private final VersionGate gate;
   private final WriteQueue writes;
   private final HandleKeeper handles;
   private final Shutdown shutdown;
   private final ProcessLeaseKeeper processLeases;
   private final String label;
-  private final long owner;
-  private final AtomicLong lastRegistration = new AtomicLong();
-  private final Throttle registrationChecks;
-  private final AtomicLong nextWarningAt;
-
-  /** Waiters and listeners have a poller each, so that neither kind waits behind the other. */
-  private final Poller waiters;
-
-  private final SharedWatches listeners;
-  private final Semaphore listenerPlaces;
-  private final SharedReads reads;
+  private final Scope scope;
+  private final Acquisition.Context acquisitions;
+  private final RegistrationContext registrations;
+  private final ListenerContext listeners;
   private final MapFeeds feeds = new MapFeeds();
 
-  /** Guarded by its own monitor. It keeps its order, so that a simulation can be repeated. */
-  private final Set<Activity> activities = new LinkedHashSet<>();
-
   private final AtomicBoolean hasCloser = new AtomicBoolean();
-  private volatile boolean isClosing;
 
   /** Refuses requests. It is set after services and holders have had their time to end. */
   private volatile boolean isClosed;
 
   private volatile @Nullable ShutdownWaitLimit waitLimit;
-
-  /** Something that goes on until it ends itself or the session closes. */
-  public interface Activity {
-    /** Ends the activity without blocking. Completes when the user's code has stopped. */
-    CompletableFuture<?> stop();
-  }
 
   public Session(Group group, Scheduler scheduler, Duration lease) {
     this(group, scheduler, lease, new SecureRandom().nextLong(), ProcessName.VALUE);
@@ -100,9 +71,6 @@ public final class Session {
   /** Creates a session whose claims have this owner, which no other session may have. */
   public Session(Group group, Scheduler scheduler, Duration lease, long owner, String label) {
     this.label = label;
-    this.owner = owner;
-    this.registrationChecks = new Throttle(scheduler, 64);
-    this.processLeases = new ProcessLeaseKeeper(this, owner);
     this.group = group;
     this.scheduler = scheduler;
     this.remover = new ClaimRemover(group, scheduler, owner, lease);
@@ -110,17 +78,13 @@ public final class Session {
     this.gate = new VersionGate(group, scheduler);
     this.handles = new HandleKeeper(group, scheduler, keeper, remover, gate);
     this.shutdown = new Shutdown(scheduler, keeper, remover, this::endLeases);
-    this.waiters = new Poller(group, scheduler);
-    this.listeners = new SharedWatches(new Poller(group, scheduler));
-    this.reads = new SharedReads(group, scheduler);
-    this.listenerPlaces = new Semaphore(group.maxListeners());
-    this.nextWarningAt = new AtomicLong(scheduler.nanos());
-    this.probe = group.neverCompleted();
-    this.writes = new WriteQueue(group, scheduler, gate, probe);
-  }
-
-  public Group group() {
-    return group;
+    this.scope = new Scope(group, scheduler, LOG);
+    this.acquisitions =
+        new Acquisition.Context(scope, keeper, gate, new Poller(group, scheduler), this::noteGrant);
+    this.processLeases = new ProcessLeaseKeeper(acquisitions, owner, label);
+    this.registrations = new RegistrationContext(acquisitions, owner, label);
+    this.listeners = new ListenerContext(scope);
+    this.writes = new WriteQueue(group, scheduler, gate, scope.newFuture());
   }
 
   public Scheduler scheduler() {
@@ -131,10 +95,6 @@ public final class Session {
     return keeper;
   }
 
-  public VersionGate gate() {
-    return gate;
-  }
-
   public HandleKeeper handles() {
     return handles;
   }
@@ -143,37 +103,29 @@ public final class Session {
     return processLeases;
   }
 
-  public LockName newRegistrationName() {
-    return LockName.ofRegistration(owner, lastRegistration.incrementAndGet());
-  }
-
-  public Throttle registrationChecks() {
-    return registrationChecks;
-  }
-
   /** Returns the default label of holders. */
   public String label() {
     return label;
   }
 
-  public Poller waiters() {
-    return waiters;
+  public Scope scope() {
+    return scope;
   }
 
-  public SharedWatches listeners() {
+  public Acquisition.Context acquisitions() {
+    return acquisitions;
+  }
+
+  public RegistrationContext registrations() {
+    return registrations;
+  }
+
+  public ListenerContext listeners() {
     return listeners;
-  }
-
-  public SharedReads reads() {
-    return reads;
   }
 
   public MapFeeds feeds() {
     return feeds;
-  }
-
-  public Semaphore listenerPlaces() {
-    return listenerPlaces;
   }
 
   public <T> Request<T> command(Command command, Function<Result, T> meaning) {
@@ -207,7 +159,7 @@ public final class Session {
   /** Sends a request that has several steps, and waits for it. */
   public <T> T await(Supplier<CompletableFuture<T>> request) {
     requireMayBlock();
-    return Request.join(request.get());
+    return Failures.join(request.get());
   }
 
   /** Sends a request that has several steps, and returns a future for the user. */
@@ -219,7 +171,7 @@ public final class Session {
     if (isClosed()) {
       return refuseClosed();
     }
-    CompletableFuture<T> future = newFuture();
+    CompletableFuture<T> future = scope.newFuture();
     // The gate may fail on the timer, which must never run the user's stages.
     Executor executor = gate.has(version) ? Runnable::run : scheduler.leaseCallbacks();
     CompletableFuture<?> unused = request
@@ -236,19 +188,9 @@ public final class Session {
     return future;
   }
 
-  /** Returns a future whose {@code join} runs no other task, and fails on a library thread. */
-  public <T> CompletableFuture<T> newFuture() {
-    return probe.newIncompleteFuture();
-  }
-
-  /** Returns a future like {@link #newFuture} for a long wait, which holds up no other listener. */
-  public <T> CompletableFuture<T> newWait() {
-    return new WaitFuture<>(this::isLibraryThread, scheduler);
-  }
-
   /** Returns the future of a request after the close. Stages that depend on it are of its kind. */
   <T> CompletableFuture<T> refuseClosed() {
-    CompletableFuture<T> future = newFuture();
+    CompletableFuture<T> future = scope.newFuture();
     future.completeExceptionally(Failures.closed());
     return future;
   }
@@ -260,7 +202,7 @@ public final class Session {
       return refuseClosed();
     }
     CompletableFuture<Optional<Result>> change = group.watch(watch, timeout);
-    CompletableFuture<Void> begun = newWait();
+    CompletableFuture<Void> begun = scope.newWait();
     begun.complete(null);
     CompletableFuture<Optional<T>> meant =
         begun.thenCombine(change, (none, result) -> result.map(meaning));
@@ -272,10 +214,6 @@ public final class Session {
     return isClosed;
   }
 
-  public boolean isClosing() {
-    return isClosing;
-  }
-
   /** Throws before a blocking method has any effect, if it could not complete. */
   public void requireMayBlock() {
     if (isClosed()) {
@@ -285,33 +223,10 @@ public final class Session {
   }
 
   public void requireUserThread() {
-    if (isLibraryThread()) {
+    if (scope.isLibraryThread()) {
       throw new IllegalStateException("this call might never end, because the thread "
           + Thread.currentThread().getName()
           + " is needed for the request: use an ...Async method, or another thread");
-    }
-  }
-
-  public boolean isLibraryThread() {
-    return probe instanceof RequestFuture<?> request && request.isOnLibraryThread();
-  }
-
-  /** Returns false if the session has begun to close. */
-  public boolean register(Activity activity) {
-    synchronized (activities) {
-      return !isClosing && activities.add(activity);
-    }
-  }
-
-  public void unregister(Activity activity) {
-    synchronized (activities) {
-      activities.remove(activity);
-    }
-  }
-
-  public List<Activity> activities() {
-    synchronized (activities) {
-      return List.copyOf(activities);
     }
   }
 
@@ -320,36 +235,15 @@ public final class Session {
    * session.
    */
   public void limitWaits(Thread closer, Predicate<Acquisition.Wish> isLimited) {
-    ShutdownWaitLimit limit = new ShutdownWaitLimit(this, closer, isLimited);
+    ShutdownWaitLimit limit = new ShutdownWaitLimit(scope, keeper, handles, closer, isLimited);
     waitLimit = limit;
     limit.enforce();
   }
 
-  public void noteGrant(LockName lock) {
+  private void noteGrant(LockName lock) {
     ShutdownWaitLimit limit = waitLimit;
     if (limit != null) {
       limit.noteGrant(lock);
-    }
-  }
-
-  public void retryLater(Runnable step) {
-    scheduler.schedule(step, RETRY_NANOS);
-  }
-
-  /** Repeats a step of a listener after any failure, except that of a node which never returns. */
-  public void retryListener(Object subject, Throwable failure, Runnable step) {
-    if (!(Failures.unwrap(failure) instanceof NodeStoppedException)) {
-      scheduler.schedule(step, Failures.isTransient(failure) ? RETRY_NANOS : 4 * RETRY_NANOS);
-    }
-    warn("A listener cannot watch " + subject, failure);
-  }
-
-  /** Logs a failure that is retried. An outage causes many, so most are left out. */
-  public void warn(String what, Throwable failure) {
-    long now = scheduler.nanos();
-    long next = nextWarningAt.get();
-    if (now - next >= 0 && nextWarningAt.compareAndSet(next, now + WARNING_NANOS)) {
-      LOG.warn("{}: {}", what, Failures.unwrap(failure).toString().replace("\n", "; "));
     }
   }
 
@@ -360,11 +254,11 @@ public final class Session {
     if (!isFirst) {
       return; // The first call may be waiting for a service that waits for this thread.
     }
-    if (scheduler.isCallbackThread() || isLibraryThread()) {
+    if (scheduler.isCallbackThread() || scope.isLibraryThread()) {
       CompletableFuture<?> unused =
           done.thenRunAsync(this::finishClose, scheduler.leaseCallbacks());
     } else {
-      awaitBriefly(done, Shutdown.PATIENCE);
+      scope.awaitBriefly(done, Shutdown.PATIENCE);
       finishClose();
     }
   }
@@ -374,19 +268,11 @@ public final class Session {
    * call has. It does not block.
    */
   public CompletableFuture<?> beginClose(Thread closer) {
-    boolean isFirst;
-    List<Activity> open;
-    synchronized (activities) {
-      isFirst = !isClosing;
-      isClosing = true;
-      open = List.copyOf(activities);
-    }
+    Optional<List<Scope.Activity>> open = scope.beginClose();
     keeper.beginClose(closer);
     processLeases.close();
-    if (isFirst) {
-      shutdown.begin(CompletableFuture.allOf(
-          open.stream().map(Activity::stop).toArray(CompletableFuture<?>[]::new)));
-    }
+    open.ifPresent(all -> shutdown.begin(CompletableFuture.allOf(
+        all.stream().map(Scope.Activity::stop).toArray(CompletableFuture<?>[]::new))));
     return shutdown.done;
   }
 
@@ -401,12 +287,5 @@ public final class Session {
     isClosed = true;
     scheduler.close();
     LogQueue.runAndFlush(group::close);
-  }
-
-  /** Waits for any outcome of a cleanup, without regard to interrupts. */
-  public void awaitBriefly(CompletableFuture<?> cleanup, Duration patience) {
-    if (!isLibraryThread() && !Waits.awaitUninterruptibly(cleanup, patience.toNanos())) {
-      LOG.debug("A release is not confirmed, so its lease may have to expire");
-    }
   }
 }

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
  * What the structures of one process share. A {@code Session} creates and closes the parts in the
- * packages {@code request}, {@code lease} and {@code listener}. The public classes are views of it.
+ * packages {@code request}, {@code lease} and {@code listener}, none of which uses it. The public
+ * classes are views of it.
  *
  * <h2>Threads</h2>
  *

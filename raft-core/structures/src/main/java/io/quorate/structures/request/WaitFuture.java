@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.structures.session;
+package io.quorate.structures.request;
 
 import io.quorate.spi.RequestFuture;
-import io.quorate.structures.request.Scheduler;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
