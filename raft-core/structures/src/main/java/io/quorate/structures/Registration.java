@@ -19,15 +19,16 @@ import java.util.function.Function;
  * <h2>Other writers</h2>
  *
  * The first write and each {@link #update} replace whatever the key has. If somebody else removes
- * the entry, the registration writes it again within about a quarter of a lease. If somebody else
- * writes the key, the entry is theirs: the registration leaves it alone until the next update or
- * until it is removed, and it outlives this process. So of two registrations of one key, the later
- * one has the entry, and the other takes over when it ends.
+ * the entry, a connected registration writes it again within a second. If somebody else writes the
+ * key, the entry is theirs: the registration leaves it alone until the next update or until it is
+ * removed, and it outlives this process. So of two registrations of one key, the later one has the
+ * entry, and the other takes over when it ends.
  *
  * <h2>Corner cases</h2>
  *
  * A registration counts as one of the {@linkplain Structures.Builder#maxLockRequests lock
- * requests}, and reads its key four times in a lease, and at least every ten seconds. Each future
+ * requests}. Up to 32 registrations of a process watch their keys, and do not count as listeners.
+ * Further ones share two reads a second for each map, and more while that map changes. Each future
  * stays in memory until it completes, so during an outage, wait for one before you ask for many
  * more. The writes of a registration are outside the order of the other writes of its thread. A
  * server of preview 5 counts an outage as a part of the lease, so beside such a server the entry

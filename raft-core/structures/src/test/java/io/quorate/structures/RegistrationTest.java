@@ -93,7 +93,7 @@ class RegistrationTest {
     process.structures.map("m").register("short", "up");
     register("up");
     process.isDelayed = command ->
-        command instanceof Command.Renew renew && renew.leaseMillis() == LEASE.toMillis();
+        !(command instanceof Command.Renew renew) || renew.leaseMillis() == LEASE.toMillis();
     pass(1.1);
     assertThat(map.keys("", 10)).containsExactly("short");
     assertThat(process.log).filteredOn(Command.Expire.class::isInstance).hasSizeLessThan(10);

@@ -114,6 +114,12 @@ final class SimulatedSession implements Group, Scheduler {
     });
   }
 
+  /** Returns an offset that all processes share, and that jumps once in each lease. */
+  @Override
+  public long wallOffsetNanos() {
+    return new SplittableRandom(host.now() / oracle.lease.toNanos()).nextLong(1L << 50);
+  }
+
   @Override
   public Executor callbacks() {
     return callbacks;

@@ -150,6 +150,10 @@ final class VirtualProcess implements Group, Scheduler {
         .forEach(Runnable::run);
   }
 
+  int openWatches() {
+    return watches.size();
+  }
+
   void outage(Duration duration) {
     outageEndsAt = now + duration.toNanos();
     advance(duration);
@@ -265,6 +269,11 @@ final class VirtualProcess implements Group, Scheduler {
   public void schedule(Runnable task, long delayNanos) {
     beforeSchedule.run();
     timers.computeIfAbsent(now + delayNanos, time -> new ArrayList<>()).add(task);
+  }
+
+  @Override
+  public long wallOffsetNanos() {
+    return clockError.toNanos();
   }
 
   @Override

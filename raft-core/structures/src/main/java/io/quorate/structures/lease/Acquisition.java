@@ -33,6 +33,12 @@ public final class Acquisition implements Scope.Activity {
   /** A free lock needs a round trip, and so does leaving the queue. */
   private static final Duration ROUND_TRIP = Duration.ofSeconds(1);
 
+  /**
+   * A remote client leaves a server that is cut off within this time. With a shorter lease, the
+   * timeout of the watch bounds how long that server can hide a grant.
+   */
+  private static final Duration SHORT_LEASE = Duration.ofSeconds(10);
+
   /** Completes with the lease, or empty if the lock is taken or the caller has given up. */
   public final CompletableFuture<Optional<Lease>> result = new CompletableFuture<>();
 
@@ -267,10 +273,11 @@ public final class Acquisition implements Scope.Activity {
     if (result.isDone()) {
       return;
     }
-    // The timeout bounds how long a server that is cut off can hide a grant from a remote client.
+    Duration timeout =
+        keeper.length().compareTo(SHORT_LEASE) < 0 ? keeper.length() : Poller.LONG_WAIT;
     CompletableFuture<Optional<Result>> change = context
         .waiters()
-        .watch(new Question.Watch(new ClaimState(lease.id), ClaimState.WAITING), keeper.length());
+        .watch(new Question.Watch(new ClaimState(lease.id), ClaimState.WAITING), timeout);
     synchronized (this) {
       watch = change;
     }

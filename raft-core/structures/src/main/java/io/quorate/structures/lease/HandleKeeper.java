@@ -40,6 +40,7 @@ public final class HandleKeeper {
     private final LossSignal lost = new LossSignal();
     private long trustedUntil;
     private long renewAt;
+    private long lookAt;
 
     private boolean isReleasing;
 
@@ -236,15 +237,15 @@ public final class HandleKeeper {
   }
 
   private long lookNanos(Handle handle) {
-    long nanos = handle.renewalMillis > 0
-        ? LeaseShares.tickNanos(handle.renewalMillis)
-        : handle.trustedUntil - scheduler.nanos();
-    return Math.min(nanos, Scheduler.MAX_DELAY_NANOS);
+    handle.lookAt = handle.renewalMillis > 0
+        ? scheduler.tickBy(handle.renewAt, LeaseShares.tickNanos(handle.renewalMillis))
+        : handle.trustedUntil;
+    return Math.min(handle.lookAt - scheduler.nanos(), Scheduler.MAX_DELAY_NANOS);
   }
 
   private void renewIfDue(Handle handle) {
     synchronized (this) {
-      if (handle.renewalMillis == 0 || scheduler.nanos() - handle.renewAt < 0 || !isAlive(handle)) {
+      if (handle.renewalMillis == 0 || handle.lookAt - handle.renewAt <= 0 || !isAlive(handle)) {
         return;
       }
     }

@@ -120,7 +120,7 @@ final class HandleRenewer {
 
   private synchronized List<Turn> dequeue(List<Turn> batch, long millis) {
     markQueued(batch, 0, false);
-    pause(batch, LeaseShares.renewAfterNanos(millis));
+    pause(batch, LeaseShares.repeatAfterNanos(millis));
     return batch.stream().filter(turn -> !turn.isEnded).toList();
   }
 

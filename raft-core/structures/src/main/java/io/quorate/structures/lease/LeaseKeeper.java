@@ -55,6 +55,10 @@ public final class LeaseKeeper {
   private long lastNumber;
   private boolean isTicking;
   private boolean isClosing;
+  private long nextTickAt;
+
+  /** The number of the timer that counts, because one that sleeps cannot be cancelled. */
+  private long lastTimer;
 
   /** Local time before which no renewal is sent, because one is in flight. */
   private long nextRenewalAt;
@@ -275,27 +279,48 @@ public final class LeaseKeeper {
     }
   }
 
-  private synchronized long nextTickNanos() {
+  /**
+   * Plans the next tick. Only a thread that may end, or a renewal that is due, needs each of them.
+   */
+  private synchronized long nextTickNanos(long timer) {
+    if (timer != lastTimer) {
+      return Ticker.STOP;
+    }
+    long now = scheduler.nanos();
+    long sleep = renewAfterNanos;
+    for (Lease lease : leases.values()) {
+      sleep = Math.min(sleep, lease.thread != null ? 0 : lease.confirmedAt + renewAfterNanos - now);
+    }
+    nextTickAt = scheduler.tickBy(now + sleep, tickNanos);
     isTicking = !leases.isEmpty();
-    return isTicking ? tickNanos : Ticker.STOP;
+    return isTicking ? nextTickAt - now : Ticker.STOP;
   }
 
+  /** Starts a timer, unless the present one wakes at the next tick. */
   private synchronized void tickLater() {
-    if (!isTicking) {
-      scheduler.repeat(this::tick, tickNanos, this::nextTickNanos);
+    long now = scheduler.nanos();
+    if (!isTicking || nextTickAt - now > tickNanos) {
+      long timer = lastTimer + 1;
+      long firstAt = scheduler.tickBy(now, tickNanos);
+      scheduler.repeat(this::tick, firstAt - now, () -> nextTickNanos(timer));
+      lastTimer = timer;
+      nextTickAt = firstAt;
       isTicking = true;
     }
   }
 
-  /** Returns all accepted leases if one of them is due, so that they share their renewals. */
+  /**
+   * Returns all accepted leases if one of them cannot wait for the next tick, so that they share
+   * their renewals.
+   */
   private synchronized List<Lease> takeRenewals() {
     List<Lease> accepted =
         leases.values().stream().filter(lease -> lease.phase != Phase.REQUESTED).toList();
     if (scheduler.nanos() - nextRenewalAt < 0
-        || accepted.stream().allMatch(lease -> ageOf(lease) < renewAfterNanos)) {
+        || accepted.stream().allMatch(lease -> nextTickAt - lease.confirmedAt <= renewAfterNanos)) {
       return List.of();
     }
-    nextRenewalAt = scheduler.nanos() + renewAfterNanos;
+    nextRenewalAt = scheduler.nanos() + LeaseShares.repeatAfterNanos(length.toMillis());
     return accepted;
   }
 

@@ -7,11 +7,12 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
  * How a holder and the servers divide a lease, so that a lock never has two holders.
  *
  * <p>A holder counts from the moment at which it <i>sent</i> its last confirmed renewal. It trusts
- * the lease for 85 %, and its timer looks at every 5 %, so it is told of a loss by 90 %. A server
- * counts from the moment at which it <i>applied</i> that renewal, which is later. It waits for the
- * whole lease, and for at least 90 % / (1 - maxClockDrift) of it. The holder's clock runs at least
- * (1 - maxClockDrift) times as fast as the server's, so it has passed 90 % before any server ends
- * the lease. A holder whose timer is late reads the clock itself before it counts a lock as held.
+ * the lease for 85 %, and once a renewal is due, its timer looks at every 5 %, so it is told of a
+ * loss by 90 %. A server counts from the moment at which it <i>applied</i> that renewal, which is
+ * later. It waits for the whole lease, and for at least 90 % / (1 - maxClockDrift) of it. The
+ * holder's clock runs at least (1 - maxClockDrift) times as fast as the server's, so it has passed
+ * 90 % before any server ends the lease. A holder whose timer is late reads the clock itself before
+ * it counts a lock as held.
  *
  * <p>Holders and servers of different releases work together, so the 90 % can never change.
  */
@@ -35,9 +36,17 @@ public final class LeaseShares {
     return TRUSTED_TICKS * tickNanos(leaseMillis);
   }
 
-  /** Returns the age at which a holder renews its lease. */
+  /** Returns the age by which a holder renews its lease. */
   static long renewAfterNanos(long leaseMillis) {
     return TICKS_TO_RENEWAL * tickNanos(leaseMillis);
+  }
+
+  /**
+   * Returns the pause after a renewal without an answer. It ends just before the last tick for the
+   * next one.
+   */
+  static long repeatAfterNanos(long leaseMillis) {
+    return renewAfterNanos(leaseMillis) - tickNanos(leaseMillis) + 1;
   }
 
   /** Returns the time that a renewal has for its answer. A slower grant is of no use either. */

@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>One round runs at a time: it gets a claim if there is none, reads the key, and writes if the
  * key is absent or has not yet had the newest value. The write demands the state that was read, so
- * that a late one cannot undo a later update.
+ * that a late one cannot undo a later update. Rounds run only after an update, after the loss of
+ * the claim, and when the {@link RemovalWatcher} asks for one.
  */
 public final class RegisteredEntry implements Scope.Activity {
   private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(3);
@@ -41,6 +42,7 @@ public final class RegisteredEntry implements Scope.Activity {
   private final MapKey key;
   private final Runnable round = this::beginRound;
   private final Runnable roundSoon;
+  private final Runnable doubtSoon;
 
   /** Only the timer uses this field. */
   private CompletableFuture<Boolean> lastRound = CompletableFuture.completedFuture(true);
@@ -59,7 +61,15 @@ public final class RegisteredEntry implements Scope.Activity {
   /** The number of the last value that a round has tried. All later values share one future. */
   private long tried;
 
+  /** How often the entry may have gone, and how many of these doubts a round has cleared. */
+  private long doubts;
+
+  private long clearedDoubts;
+  private boolean isTicking;
   private @Nullable Acquisition claim;
+
+  /** Ends the watch of the key. Null before the first write, and after the end. */
+  private @Nullable Runnable unfollow;
 
   /** Why the registration has ended, or null. */
   private @Nullable RuntimeException end;
@@ -70,6 +80,7 @@ public final class RegisteredEntry implements Scope.Activity {
     this.key = key;
     this.value = value;
     this.roundSoon = scope.scheduler().trigger(round);
+    this.doubtSoon = scope.scheduler().trigger(this::doubt);
   }
 
   public static RegisteredEntry start(RegistrationContext context, MapKey key, Bytes value) {
@@ -77,7 +88,7 @@ public final class RegisteredEntry implements Scope.Activity {
     if (!context.scope.register(entry)) {
       throw Failures.closed();
     }
-    context.scope.scheduler().repeat(entry.round, 0, entry::nextTickNanos);
+    entry.doubtSoon.run();
     return entry;
   }
 
@@ -95,6 +106,7 @@ public final class RegisteredEntry implements Scope.Activity {
       future.complete(null);
     } else {
       if (!waits.containsKey(wanted)) {
+        tickLater();
         scope.scheduler().schedule(round, 0);
       }
       return waits.computeIfAbsent(wanted, first -> future).copy();
@@ -118,9 +130,15 @@ public final class RegisteredEntry implements Scope.Activity {
 
   private CompletableFuture<?> endWith(RuntimeException reason) {
     Acquisition last;
+    Runnable endWatch;
     synchronized (this) {
       end = end == null ? reason : end;
       last = claim;
+      endWatch = unfollow;
+      unfollow = null;
+    }
+    if (endWatch != null) {
+      endWatch.run();
     }
     CompletableFuture<?> removed =
         last == null ? CompletableFuture.completedFuture(null) : last.abandon();
@@ -129,22 +147,51 @@ public final class RegisteredEntry implements Scope.Activity {
     return removed;
   }
 
+  /** Begins a round, and repeats it until one that has begun after this call succeeds. */
+  private void doubt() {
+    synchronized (this) {
+      doubts++;
+      tickLater();
+    }
+    beginRound();
+  }
+
+  private synchronized boolean isSettled() {
+    return written == wanted && clearedDoubts == doubts;
+  }
+
+  /**
+   * Starts the timer that makes up for rounds which were refused, or which a full heap has lost.
+   */
+  private synchronized void tickLater() {
+    if (!isTicking) {
+      scope.scheduler().repeat(round, tickNanos(), this::nextTickNanos);
+      isTicking = true;
+    }
+  }
+
   private synchronized long nextTickNanos() {
-    long nanos = context.keeper.length().toNanos() / 4;
-    return end == null ? Math.min(nanos, Scheduler.MAX_DELAY_NANOS) : Ticker.STOP;
+    isTicking = end == null && !isSettled();
+    return isTicking ? tickNanos() : Ticker.STOP;
+  }
+
+  private long tickNanos() {
+    return Math.min(context.keeper.length().toNanos() / 4, Scheduler.MAX_DELAY_NANOS);
   }
 
   private void beginRound() {
     long number;
+    long doubt;
     synchronized (this) {
-      if (!lastRound.isDone() || end != null) {
+      if (!lastRound.isDone() || end != null || isSettled()) {
         return;
       }
+      doubt = doubts;
       number = wanted;
     }
     lastRound = Failures.attempt(() -> lease().thenCompose(this::checkInTurn));
     CompletableFuture<?> unused = lastRound.whenComplete(
-        (isDone, failure) -> endRound(number, failure == null && isDone, failure));
+        (isDone, failure) -> endRound(number, doubt, failure == null && isDone, failure));
   }
 
   private synchronized CompletableFuture<Lease> lease() {
@@ -156,7 +203,7 @@ public final class RegisteredEntry implements Scope.Activity {
       CompletableFuture<?> unused = claim
           .result
           .thenCompose(granted -> context.keeper.keepAsRegistration(granted.orElseThrow()))
-          .thenRun(roundSoon);
+          .thenRun(doubtSoon);
     }
     return claim.result.thenApply(Optional::orElseThrow);
   }
@@ -214,6 +261,9 @@ public final class RegisteredEntry implements Scope.Activity {
       }
       if (Failures.requireAccepted(result).isYes()) {
         synchronized (this) {
+          if (unfollow == null && end == null) {
+            unfollow = context.removals.follow(key, this::doubt);
+          }
           written = number;
         }
         tell(number, null);
@@ -222,13 +272,14 @@ public final class RegisteredEntry implements Scope.Activity {
     });
   }
 
-  private void endRound(long number, boolean isDone, @Nullable Throwable failure) {
+  private void endRound(long number, long doubt, boolean isDone, @Nullable Throwable failure) {
     boolean isBehind;
     synchronized (this) {
       if (end != null) {
         return;
       }
-      isBehind = written < wanted;
+      clearedDoubts = isDone ? Math.max(clearedDoubts, doubt) : clearedDoubts;
+      isBehind = !isSettled();
     }
     RuntimeException cause = failure == null ? null : Failures.unwrap(failure);
     if (cause instanceof NodeStoppedException) {
@@ -237,7 +288,7 @@ public final class RegisteredEntry implements Scope.Activity {
       tell(number, cause); // The next tick tries again.
     } else if (isDone && isBehind) {
       roundSoon.run();
-    } else if (!isDone && (isBehind || cause == null)) {
+    } else if (!isDone) {
       scope.retryLater(round);
     }
     if (cause != null) {

@@ -11,6 +11,7 @@ public final class RegistrationContext {
   final Scope scope;
   final LeaseKeeper keeper;
   final Throttle checks;
+  final RemovalWatcher removals;
   private final Acquisition.Context acquisitions;
   private final long owner;
   private final String label;
@@ -21,6 +22,7 @@ public final class RegistrationContext {
     this.keeper = acquisitions.keeper();
     this.checks = new Throttle(scope.scheduler(), 64);
     this.acquisitions = acquisitions;
+    this.removals = new RemovalWatcher(scope, keeper.length());
     this.owner = owner;
     this.label = label;
   }

@@ -20,11 +20,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The listeners of the {@link ConnectionState}, and the linearizable read that they share. An open
- * socket would prove nothing, because its server may be cut off. Without a listener, there is no
- * timer and no read. Safe for use by any thread.
+ * socket would prove nothing, because its server may be cut off. Nor would a renewal, because it
+ * passes an overload that refuses reads. Without a listener, there is no timer and no read. Safe
+ * for use by any thread.
  *
- * <p>A read confirms the time at which it was <i>sent</i>. The next one follows a period later, and
- * the process is disconnected after two periods.
+ * <p>A read confirms the time at which it was <i>sent</i>. The next one follows at the last tick
+ * within a period, and the process is disconnected after two periods.
  */
 public final class ConnectionMonitor {
   private static final SafeLogger LOG = SafeLogger.of(ConnectionMonitor.class);
@@ -46,6 +47,7 @@ public final class ConnectionMonitor {
   private @Nullable ConnectionState state;
 
   private long confirmedAt;
+  private long nextTickAt;
   private boolean isTicking;
   private volatile boolean hasNodeStopped;
 
@@ -80,7 +82,11 @@ public final class ConnectionMonitor {
   private synchronized long nextTickNanos() {
     // A stopped node never returns, and the timer's thread must be able to end.
     isTicking = !listeners.isEmpty() && !(hasNodeStopped && state == ConnectionState.DISCONNECTED);
-    return isTicking ? periodNanos / TICKS_IN_PERIOD : Ticker.STOP;
+    long now = scheduler.nanos();
+    nextTickAt = scheduler.tickBy(confirmedAt + periodNanos, periodNanos / TICKS_IN_PERIOD);
+    long untilReport = confirmedAt + 2 * periodNanos - now;
+    long delay = Math.min(nextTickAt - now, untilReport > 0 ? untilReport : Long.MAX_VALUE);
+    return isTicking ? delay : Ticker.STOP;
   }
 
   private void tick() {
@@ -90,7 +96,7 @@ public final class ConnectionMonitor {
       if (age >= 2 * periodNanos) {
         publish(ConnectionState.DISCONNECTED);
       }
-      isReadDue = age >= periodNanos;
+      isReadDue = nextTickAt - confirmedAt > periodNanos;
     }
     if (isReadDue && read.isDone()) {
       long sentAt = scheduler.nanos();

@@ -3,8 +3,12 @@ package io.quorate.structures.listener;
 
 import static java.util.Objects.requireNonNull;
 
+import io.quorate.NodeStoppedException;
 import io.quorate.structures.listener.PrefixSubscription.Next;
+import io.quorate.structures.request.Failures;
+import io.quorate.structures.request.Poller;
 import io.quorate.structures.request.Scope;
+import io.quorate.structures.request.Ticker;
 import io.quorate.structures.state.Page;
 import io.quorate.structures.state.Question;
 import io.quorate.structures.state.Result;
@@ -27,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MapFeed {
   /** After this time, a listener that is ahead checks that no repair has lost what it has seen. */
-  private static final Duration WATCH_TIME = Duration.ofSeconds(10);
+  private static final Duration CATCH_UP_TIME = Duration.ofSeconds(10);
 
   /** No cursor has this value, so a watch that knows it ends at once. */
   private static final long NO_CURSOR = Long.MIN_VALUE;
@@ -43,11 +47,13 @@ final class MapFeed {
   private final Runnable watchAgain;
   private volatile long cursor = ListenerLifecycle.NOTHING_KNOWN;
   private volatile boolean isEnded;
+  private volatile boolean hasNodeStopped;
 
   /** Whether listeners are ahead, by changes of other keys that the watch sleeps through. */
   private volatile boolean mustCatchUp;
 
-  private volatile @Nullable CompletableFuture<?> watch;
+  private volatile @Nullable CompletableFuture<Optional<Result>> watch;
+  private boolean isCatchUpPlanned;
 
   MapFeed(ListenerContext context, Object monitor, String map, String prefix) {
     this.context = context;
@@ -71,6 +77,7 @@ final class MapFeed {
   }
 
   void addAhead(PrefixSubscription listener) {
+    planCatchUp();
     ahead.add(listener);
   }
 
@@ -107,7 +114,7 @@ final class MapFeed {
     Question question = new Question.Changes(map, prefix, cursor);
     CompletableFuture<Optional<Result>> change = context
         .watches()
-        .watch(new Question.Watch(question, mustCatchUp ? NO_CURSOR : cursor), WATCH_TIME);
+        .watch(new Question.Watch(question, mustCatchUp ? NO_CURSOR : cursor), Poller.LONG_WAIT);
     watch = change;
     CompletableFuture<?> unused = change
         .thenAccept(found -> found.ifPresentOrElse(
@@ -116,9 +123,32 @@ final class MapFeed {
           if (failure == null) {
             watchAgain.run();
           } else if (!isEnded) {
+            hasNodeStopped = Failures.unwrap(failure) instanceof NodeStoppedException;
             scope.retryListener(describe(map, prefix), failure, nextWatch);
           }
         });
+  }
+
+  private void planCatchUp() {
+    if (!isCatchUpPlanned) {
+      scope.scheduler().repeat(this::catchUp, CATCH_UP_TIME.toNanos(), this::nextCatchUpNanos);
+      isCatchUpPlanned = true;
+    }
+  }
+
+  private long nextCatchUpNanos() {
+    synchronized (monitor) {
+      isCatchUpPlanned = !ahead.isEmpty() && !hasNodeStopped;
+      return isCatchUpPlanned ? CATCH_UP_TIME.toNanos() : Ticker.STOP;
+    }
+  }
+
+  /** Ends the watch as its timeout would. */
+  private void catchUp() {
+    CompletableFuture<Optional<Result>> open = watch;
+    if (open != null && !mustCatchUp) {
+      open.complete(Optional.empty());
+    }
   }
 
   private void onSilence() {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.structures.listener;
 
+import io.quorate.structures.request.Poller;
 import io.quorate.structures.state.Question;
 import io.quorate.structures.state.Result;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -14,8 +14,6 @@ import org.jspecify.annotations.Nullable;
  * A chain of watches that tells a listener the present answer to a question, and each later one.
  */
 public final class QueryListener extends ListenerLifecycle {
-  private static final Duration WATCH_TIME = Duration.ofSeconds(30);
-
   /** Such an answer takes less memory than its watch did. */
   private static final int SMALL_BYTES = 512;
 
@@ -36,7 +34,7 @@ public final class QueryListener extends ListenerLifecycle {
       return;
     }
     CompletableFuture<Optional<Result>> change =
-        context.watches().watch(new Question.Watch(question, known), WATCH_TIME);
+        context.watches().watch(new Question.Watch(question, known), Poller.LONG_WAIT);
     watch = change;
     if (isClosed()) {
       change.cancel(false);

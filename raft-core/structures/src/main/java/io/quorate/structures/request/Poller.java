@@ -18,6 +18,10 @@ import java.util.concurrent.TimeUnit;
  */
 public final class Poller {
   public static final int MAX_IN_FLIGHT = 64;
+
+  /** The timeout of a watch that is repeated anyway. Each new watch of a client costs packets. */
+  public static final Duration LONG_WAIT = Duration.ofHours(1);
+
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
   private record Poll(Question.Watch watch, CompletableFuture<Optional<Result>> change) {}

@@ -6,6 +6,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.quorate.text.LogQueue;
 import io.quorate.text.SafeLogger;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -29,6 +30,7 @@ public final class ThreadScheduler implements Scheduler {
   private static final int CALLBACK_THREADS = 16;
   private static final int MAX_SPARE_THREADS = 1000;
   private static final int IDLE_SECONDS = 10;
+  private static final long WALL_OFFSET_NANOS = SECONDS.toNanos(600);
 
   private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(
       1,
@@ -63,6 +65,9 @@ public final class ThreadScheduler implements Scheduler {
   private int waiting;
 
   private boolean lacksSpares;
+
+  private volatile long wallOffset;
+  private volatile long wallOffsetValidUntil = System.nanoTime();
 
   private static final class CallbackThread extends Thread {
     /** The scheduler whose listeners this thread runs, or null if it runs none. */
@@ -135,6 +140,17 @@ public final class ThreadScheduler implements Scheduler {
   @Override
   public long nanos() {
     return System.nanoTime();
+  }
+
+  /** Reads the wall clock rarely, because a coarse or frozen one would otherwise move each tick. */
+  @Override
+  public long wallOffsetNanos() {
+    if (nanos() - wallOffsetValidUntil >= 0) {
+      Instant wall = Instant.now();
+      wallOffset = wall.getEpochSecond() * 1_000_000_000 + wall.getNano() - nanos();
+      wallOffsetValidUntil = nanos() + WALL_OFFSET_NANOS;
+    }
+    return wallOffset;
   }
 
   @Override
