@@ -93,6 +93,14 @@ final class Fleet implements AutoCloseable {
     }
   }
 
+  int instances() {
+    return instances;
+  }
+
+  List<Long> clientPids() {
+    return clients.stream().map(ChildJvm::pid).toList();
+  }
+
   void addInstance() {
     String name = "instance-" + instances;
     clients.get(instances++ % clients.size()).call(process -> process.add(name));

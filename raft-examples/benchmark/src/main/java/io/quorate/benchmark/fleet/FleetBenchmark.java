@@ -22,7 +22,11 @@ import java.util.function.Consumer;
  * </pre>
  *
  * <p>The system properties {@code instances}, {@code lease} and {@code outage} change the defaults
- * of 700, 15 s and 20 s.
+ * of 700, 15 s and 20 s. The property {@code stages} replaces {@code calm,quorum,restart}. It also
+ * takes a number, to which the fleet grows, and {@code idle}, which counts packets with {@code ss}
+ * for four leases. For Quorate with mutual TLS, {@code tls} names a directory with the
+ * certificates' folders {@code n0}, {@code n1}, {@code n2} and {@code client}. To count or delay
+ * syncs, see {@code src/main/c/syncs.c}.
  */
 public final class FleetBenchmark {
   record Plan(int instances, Duration lease, Duration outage) {}
@@ -77,7 +81,7 @@ public final class FleetBenchmark {
       throws IOException, InterruptedException {
     List<Integer> ports = reserve(Registry.SERVERS);
     Registry registry = switch (service) {
-      case "Quorate" -> new QuorateRegistry(ports, plan.lease);
+      case "Quorate" -> new QuorateRegistry(ports, plan.lease, System.getProperty("tls"));
       case "ZooKeeper" -> new ZooKeeperRegistry(ports, reserve(2 * Registry.SERVERS), plan.lease);
       default -> throw new IllegalArgumentException(service + " is not Quorate or ZooKeeper");
     };
@@ -86,10 +90,34 @@ public final class FleetBenchmark {
       FleetBenchmark benchmark = new FleetBenchmark(fleet, connections, plan);
       fleet.startServers(0, 1, 2);
       results.accept(benchmark.measure("start", () -> fleet.startInstances(plan.instances)));
-      results.accept(benchmark.measure("no fault", () -> {}));
-      results.accept(benchmark.measure("quorum loss", benchmark::loseQuorum));
-      results.accept(benchmark.measure("rolling restart", benchmark::restartInTurn));
+      for (String stage : System.getProperty("stages", "calm,quorum,restart").split(",", -1)) {
+        results.accept(benchmark.runStage(stage));
+      }
     }
+  }
+
+  private Row runStage(String stage) throws IOException, InterruptedException {
+    return switch (stage) {
+      case "idle" -> idle();
+      case "calm" -> measure("no fault", () -> {});
+      case "quorum" -> measure("quorum loss", this::loseQuorum);
+      case "restart" -> measure("rolling restart", this::restartInTurn);
+      default -> measure("growth to " + stage, () -> fleet.startInstances(Integer.parseInt(stage)));
+    };
+  }
+
+  private Row idle() throws IOException, InterruptedException {
+    Usage before = Usage.of(fleet);
+    Thread.sleep(plan.lease.toMillis() * 4);
+    Usage after = Usage.of(fleet);
+    return new Row(
+        after.describeSince(before, fleet.instances()),
+        Duration.ofNanos(after.nanos() - before.nanos()),
+        connections.takePeak(),
+        connections.count(),
+        fleet.takeRemovals(),
+        after.serverCpu().minus(before.serverCpu()),
+        Duration.ZERO);
   }
 
   private void loseQuorum() throws IOException, InterruptedException {

@@ -11,19 +11,23 @@ import io.quorate.structures.RemoteStructures;
 import io.quorate.structures.Structures;
 import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.RaftClient;
+import io.quorate.transport.netty.Tls;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The structures as a group of three servers, with the default settings. */
-record QuorateRegistry(List<Integer> ports, Duration lease) implements Registry {
+record QuorateRegistry(
+    List<Integer> ports, Duration lease, @Nullable String certificates) implements Registry {
   private static final String CLUSTER = "fleet";
   private static final long GROUP = 1;
 
@@ -36,10 +40,11 @@ record QuorateRegistry(List<Integer> ports, Duration lease) implements Registry 
   public Server startServer(int number, Path directory) throws IOException {
     Map<NodeId, String> seeds = new TreeMap<>();
     addresses().forEach(address -> seeds.put(NodeId.of("n" + seeds.size()), address));
+    var transport = NettyTransport.builder(CLUSTER, NodeId.of("n" + number))
+        .listen(addresses().get(number));
+    tlsOf("n" + number).ifPresent(transport::tls);
     RaftServer server = RaftServer.builder()
-        .transport(NettyTransport.builder(CLUSTER, NodeId.of("n" + number))
-            .listen(addresses().get(number))
-            .build())
+        .transport(transport.build())
         .dataDirectory(directory)
         .seeds(seeds)
         .start();
@@ -51,13 +56,17 @@ record QuorateRegistry(List<Integer> ports, Duration lease) implements Registry 
 
   @Override
   public Client connect(Consumer<Boolean> isConnected) {
-    Structures structures = RemoteStructures.connect(
-        CLUSTER,
-        lease,
-        client -> client.servers(addresses()).group(GROUP).shareThreadWith(SharedThread.OWNER));
+    Structures structures = RemoteStructures.connect(CLUSTER, lease, client -> {
+      client.servers(addresses()).group(GROUP).shareThreadWith(SharedThread.OWNER);
+      tlsOf("client").ifPresent(client::tls);
+    });
     structures.addConnectionListener(
         state -> isConnected.accept(state == ConnectionState.CONNECTED));
     return new User(structures);
+  }
+
+  private Optional<Tls> tlsOf(String name) {
+    return Optional.ofNullable(certificates).map(parent -> Tls.mutual(Path.of(parent, name)));
   }
 
   /**
