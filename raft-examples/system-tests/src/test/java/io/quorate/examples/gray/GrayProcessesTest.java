@@ -50,7 +50,7 @@ class GrayProcessesTest {
       follower:apply_hung follower:cpu_hung follower:send_hung follower:receive_lossy
       follower:receive_slow followers:disk_hung all:apply_slow all:send_slow
       leader:send_slow:short leader:receive_slow:short leader:cpu_slow:short all:send_slow:short
-      leader:send_slow:witness leader:send_slow:witness:short
+      leader:send_slow:witness leader:send_slow:witness:short leader:send_slow:groups:short
       """;
 
   private static final Duration ROW_LIMIT = Duration.ofMinutes(4);
