@@ -94,7 +94,7 @@ class DocumentsTest {
   void findings() throws IOException {
     String page = Files.readString(DOCS.resolve("operate/troubleshooting.md"));
     String section =
-        page.substring(page.indexOf("## Findings"), page.indexOf("## Findings of the tool"));
+        page.substring(page.indexOf("## Findings"), page.indexOf("## Findings of the CLI"));
     Set<String> kinds = new TreeSet<>(Set.of("other"));
     Pattern.compile("(?m)^### `([a-z-]+)`")
         .matcher(section)
