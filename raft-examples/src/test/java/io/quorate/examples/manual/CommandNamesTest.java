@@ -23,8 +23,15 @@ import picocli.CommandLine;
  * cannot run and in those within sentences and tables.
  */
 class CommandNamesTest {
+  /** A command in a transcript, which also shows its output. */
+  private static final Pattern PROMPT = Pattern.compile("(?m)^ *\\$ (.+)");
+
   private static final List<Command> COMMANDS = Page.ALL.stream()
-      .flatMap(page -> Stream.concat(page.shellLines().stream(), page.codeSpans().stream())
+      .flatMap(page -> Stream.of(
+              page.shellLines(),
+              page.codeSpans(),
+              Page.groups(PROMPT, Repository.read(page.file())))
+          .flatMap(List::stream)
           .map(text -> new Command(page, text)))
       .toList();
 
