@@ -6,6 +6,8 @@ import io.quorate.Entry;
 import io.quorate.RaftConfig;
 import io.quorate.RaftStatus;
 import io.quorate.StateMachine;
+import io.quorate.message.Message;
+import io.quorate.message.SeedReport;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.CoreObserver;
@@ -27,7 +29,8 @@ import java.util.function.BooleanSupplier;
  * The first start of one cluster, in which only the seed decides about order, delays and faults.
  * The servers start, crash and restart during half a minute of virtual time. In some runs, one of
  * them loses its disk. Meanwhile, clients send commands to all servers. In some runs, the servers
- * support several versions of the commands, or one of them first starts with other seeds.
+ * support several versions of the commands, or one of them first starts with other seeds. In
+ * others, the reports of the seeds arrive seconds late, also those of a disk that is lost by then.
  */
 final class FirstStartRun implements AutoCloseable {
   private static final long CHAOS_MILLIS = 30_000;
@@ -41,13 +44,22 @@ final class FirstStartRun implements AutoCloseable {
   private final Set<NodeId> running = new HashSet<>();
   private final List<CompletableFuture<?>> commands = new ArrayList<>();
   private boolean hasLostDisk;
+  private boolean delaysReports;
 
   /** Seeds that a server names until its first crash. */
   private final Map<NodeId, StartMode> wrongSeeds = new HashMap<>();
 
   FirstStartRun(long seed) {
     random = new SplittableRandom(seed);
-    network = new SimulatedNetwork(time, seed, new SimulatedNetwork.Observer() {});
+    network = new SimulatedNetwork(time, seed, new SimulatedNetwork.Observer() {
+      @Override
+      public void sent(Message message) {
+        if (delaysReports) {
+          delayIfReport(message);
+        }
+      }
+    });
+    delaysReports = seed % 3 == 1;
     servers = new TestServers<>(
         time,
         network,
@@ -112,7 +124,9 @@ final class FirstStartRun implements AutoCloseable {
    * @throws AssertionError if the servers do not form one cluster with all acknowledged commands
    */
   void play() {
-    if (random.nextBoolean()) {
+    if (delaysReports) {
+      network.weather(random.nextDouble() * 0.3, 0.1, 1, 1_000_000);
+    } else if (random.nextBoolean()) {
       network.weather(random.nextDouble() * 0.3, 0.1, 0.1, random.nextLong(1, 200) * 1_000_000);
     }
     servers.ids().forEach(this::planLives);
@@ -120,6 +134,8 @@ final class FirstStartRun implements AutoCloseable {
       at(random.nextLong(CHAOS_MILLIS), this::sendCommand);
     }
     runUntil(() -> false, CHAOS_MILLIS);
+    delaysReports = false;
+    network.mend();
     network.endWeather();
     servers.ids().forEach(this::start);
     if (!runUntil(this::isOneCluster, PATIENCE_MILLIS)) {
@@ -137,6 +153,21 @@ final class FirstStartRun implements AutoCloseable {
     }
   }
 
+  /** Lets later messages overtake a report, and may empty a seed that confirms a configuration. */
+  private void delayIfReport(Message message) {
+    long delay = 0;
+    if (message instanceof SeedReport report) {
+      delay = random.nextBoolean() ? random.nextLong(TimeUnit.SECONDS.toNanos(6)) : 0;
+      if (!hasLostDisk && report.configuration().cluster().isKnown() && random.nextInt(8) == 0) {
+        at(TimeUnit.NANOSECONDS.toMillis(time.now()) + 1, () -> {
+          crash(report.from(), true);
+          start(report.from());
+        });
+      }
+    }
+    network.slow(message.from(), message.to(), delay);
+  }
+
   private void planLives(NodeId id) {
     long begin = random.nextInt(4) == 0 ? 0 : random.nextLong(CHAOS_MILLIS / 2);
     // A lost disk is harmless as long as a majority remains. Only one server may lose its disk.
@@ -144,7 +175,7 @@ final class FirstStartRun implements AutoCloseable {
     for (int life = random.nextInt(4); life >= 0; life--) {
       at(begin, () -> start(id));
       begin += random.nextInt(3) == 0 ? random.nextLong(300) : random.nextLong(CHAOS_MILLIS / 4);
-      boolean losesDisk = mayLoseDisk && random.nextInt(3) == 0;
+      boolean losesDisk = !delaysReports && mayLoseDisk && random.nextInt(3) == 0;
       at(begin, () -> crash(id, losesDisk));
       begin += random.nextLong(3000);
     }
