@@ -50,6 +50,10 @@ class SimulationTest {
         disputed,
         outcomes.getOrDefault(Tally.LOST, 0L),
         outcomes.getOrDefault(Tally.LEFT_OUT, 0L));
+    for (String kind :
+        List.of(Tally.CHALLENGE, Tally.CHALLENGE_WITH_LEASES, Tally.JOINT_CHALLENGE)) {
+      System.out.println(kind + ": " + outcomes.getOrDefault(kind, 0L));
+    }
     long groups = seeds()
             .map(seed -> 1 + PlanGenerator.generate(seed, 0).settings().groups())
             .sum()
@@ -70,7 +74,6 @@ class SimulationTest {
   private static void requireInThousandSeeds(
       int least, String outcome, Map<String, Long> outcomes) {
     long count = outcomes.getOrDefault(outcome, 0L);
-    System.out.println(outcome + ": " + count);
     assertThat(count).as(outcome).isGreaterThanOrEqualTo(least * SEEDS / 1000);
   }
 
@@ -88,13 +91,6 @@ class SimulationTest {
         4_228_131, // A further group begins with a version that one of its seeds lacks later.
         4_315_587, // A removed server ends each term before a full follower gets its snapshot.
         4_197_431, // The entry that switches the keys on wakes a quiescent group.
-        // These seeds found the named cases, but their runs no longer meet them.
-        3_003_305, // A removed server keeps a configuration that needs the only seed.
-        4_180_771, // A witness leads, and the only other running voter needs a repair.
-        4_181_123, // The keys are not on yet when a forced configuration gets a new member.
-        4_205_199, // The source of a learner that copies has compacted the next entry.
-        4_216_091, // The keys begin just before a request that waits for them times out.
-        4_264_220, // A read on an executor begins after the state machine has failed in a batch.
       })
   void rareSeed(long seed) {
     // The features about load would change that order.

@@ -64,6 +64,7 @@ final class KeyDrill<C, R, S extends StateMachine<C, R>> {
       return;
     }
     if (world.now() < graceEnd && isCausedBySwitch(failure, leader)) {
+      world.say("*** the drill waits for the keys after " + failure.getClass().getSimpleName());
       world.runFor(graceEnd - world.now());
       failure = attempt(member, variant);
     }

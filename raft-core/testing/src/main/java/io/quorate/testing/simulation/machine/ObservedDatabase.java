@@ -221,6 +221,7 @@ public sealed class ObservedDatabase<C, R, S extends StateMachine<C, R>>
    */
   public void lockForQuery() {
     if (isBatchOpen && !isClosed) {
+      run.trace().say(run.time().now(), "*** a query meets an open batch");
       throw new OverloadedException("an open batch locks the database");
     }
   }
