@@ -4,7 +4,6 @@ package io.quorate.benchmark;
 import io.quorate.benchmark.cluster.DiskFloor;
 import io.quorate.benchmark.cluster.Machine;
 import io.quorate.benchmark.results.LatencyPlot;
-import io.quorate.benchmark.results.Plot;
 import io.quorate.benchmark.results.Report;
 import io.quorate.benchmark.results.Results;
 import io.quorate.benchmark.results.Sample;
@@ -132,12 +131,15 @@ public final class BenchmarkMain implements Callable<Integer> {
         "disk alone: " + DiskFloor.measure(options.directory(), options.diskTime()));
     Results results = new Results(notes, List.of());
     PrintWriter progress = command.commandLine().getErr();
-    for (Part part : options.parts()) {
-      if (!options.candidates(part).isEmpty() && !options.stages(part).isEmpty()) {
-        Results before = results;
-        results = before.plus(new PartRunner(part, options, progress)
-            .run(more -> Files.writeString(file, before.plus(more).toCsv())));
+    try (Clusters clusters = new Clusters(options)) {
+      for (Part part : options.parts()) {
+        if (!options.candidates(part).isEmpty() && !options.stages(part).isEmpty()) {
+          Results before = results;
+          results = before.plus(new PartRunner(part, options, clusters, progress)
+              .run(more -> Files.writeString(file, before.plus(more).toCsv())));
+        }
       }
+      clusters.keepOnly(List.of());
     }
     progress.println("The results are in " + file);
     return results;
@@ -152,12 +154,10 @@ public final class BenchmarkMain implements Callable<Integer> {
           .filter(sample -> sample.part().equals(part.toString()))
           .toList();
       if (!samples.isEmpty()) {
-        text.print("\n## " + part.title() + "\n" + new Report(samples).toMarkdown(part.layout()));
-        if (part.layout() == Report.Layout.THROUGHPUT || part == Part.OPEN) {
+        text.print("\n## " + part.title() + "\n" + new Report(samples).toMarkdown());
+        if (part == Part.OPEN) {
           Results drawn = new Results(results.notes(), samples);
-          String svg = part == Part.OPEN
-              ? LatencyPlot.toSvg(part.title(), drawn)
-              : Plot.toSvg(part.title(), drawn);
+          String svg = LatencyPlot.toSvg(part.title(), drawn);
           plots.add(Files.writeString(outputFile(part + ".svg"), svg));
         }
       }

@@ -24,8 +24,8 @@ final class Options {
       description = "Parent directory of the logs, on a real disk (default: ${DEFAULT-VALUE}).")
   private Path directory = Path.of("/var/tmp");
 
-  @Option(names = "--rounds", description = "Rounds that count (default: ${DEFAULT-VALUE}).")
-  private int rounds = 5;
+  @Option(names = "--rounds", description = "Rounds that count (default: 5, and 30 in failover).")
+  private @Nullable Integer rounds;
 
   @Option(
       names = "--repeats",
@@ -35,26 +35,22 @@ final class Options {
   @Option(
       names = "--slice",
       paramLabel = "<seconds>",
-      description = "Time of one turn (default: 1 to 15, by part).")
+      description = "Time of one turn (default: 0.5 to 2, by part).")
   private @Nullable Double sliceSeconds;
 
   @Option(
       names = "--warm-up",
       paramLabel = "<seconds>",
-      description = "Longest warm-up of each candidate (default: 4 to 120, by part).")
+      description = "Longest warm-up of each candidate (default: 4 to 90, by part).")
   private @Nullable Double warmUpSeconds;
 
   @Option(
       names = "--in-flight",
       split = ",",
       paramLabel = "<number>",
-      description = "Numbers of commands in flight (default: by part).")
+      description =
+          "Numbers of requests in flight, or of threads on each server (default: by part).")
   private List<Integer> inFlight = new ArrayList<>();
-
-  @Option(
-      names = "--rate",
-      description = "Commands a second in the part snapshots (default: ${DEFAULT-VALUE}).")
-  private int rate = 20_000;
 
   @Option(
       names = "--offered",
@@ -101,9 +97,10 @@ final class Options {
     require(
         Files.isDirectory(directory) && Files.isWritable(directory),
         "--dir " + directory + " is not a writable directory");
-    requireBetween("--rounds", rounds, 1, 1000);
+    if (rounds != null) {
+      requireBetween("--rounds", rounds, 1, 1000);
+    }
     requireBetween("--repeats", repeats, 0, 1000);
-    requireBetween("--rate", rate, 1, 1_000_000);
     requireBetween("--size", mebibytes, 1, 1 << 20);
     inFlight.forEach(amount -> requireBetween("--in-flight", amount, 1, 10_000));
     offered.forEach(amount -> requireBetween("--offered", amount, 1, 1_000_000));
@@ -163,8 +160,8 @@ final class Options {
     return directory;
   }
 
-  RoundSelection newSelection() {
-    return new RoundSelection(rounds, repeats);
+  RoundSelection newSelection(Part part) {
+    return new RoundSelection(rounds == null ? part.rounds() : rounds, repeats);
   }
 
   Duration slice(Part part) {
@@ -198,10 +195,6 @@ final class Options {
 
   int mebibytes() {
     return mebibytes;
-  }
-
-  int rate() {
-    return rate;
   }
 
   List<String> jvmOptions() {

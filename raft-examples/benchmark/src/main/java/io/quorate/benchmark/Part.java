@@ -5,55 +5,32 @@ import io.quorate.benchmark.cluster.Candidate;
 import io.quorate.benchmark.host.Library;
 import io.quorate.benchmark.host.Load;
 import io.quorate.benchmark.host.Scenario;
-import io.quorate.benchmark.results.Report;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
 /** A table of the benchmark, with its candidates and loads. */
 enum Part {
-  PROCESSES("Three processes", Report.Layout.THROUGHPUT, 1, 80),
-  ONE_JVM("One JVM", Report.Layout.THROUGHPUT, 1, 60),
-  THRIFT("Without thrifty replication", Report.Layout.THROUGHPUT, 1, 80),
-  USES("Groups, clients and a follower", Report.Layout.THROUGHPUT, 1.5, 90),
-  GROUPS("100 groups", Report.Layout.THROUGHPUT, 1.5, 90),
-  THOUSAND_GROUPS("1,000 groups", Report.Layout.THROUGHPUT, 3, 120),
-  CLIENTS("16 clients", Report.Layout.THROUGHPUT, 1.5, 90),
-  /** A slice is long enough for a snapshot of each server at the default rate. */
-  SNAPSHOTS("Snapshots of 64 MiB at a fixed rate", Report.Layout.LATENCY, 15, 40),
-  READY_COUNTER("The ready counter", Report.Layout.THROUGHPUT, 1, 32),
-  WAITING("10,000 watches and 100,000 timers", Report.Layout.THROUGHPUT, 1.5, 32),
-  COUNTS("Counts for each command", Report.Layout.COUNTS, 1, 80),
-  GROUP_COUNTS("Counts for each command with 100 groups", Report.Layout.COUNTS, 1, 20),
-  HEDGED_READS(
-      "1,000 reads a second, hedged after " + Scenario.HEDGING_MILLIS + " ms",
-      Report.Layout.HEDGING,
-      1,
-      24),
-  OPEN("One group under open load", Report.Layout.SIDE_BY_SIDE, 1, 60),
-  BUSY_GROUPS("100 busy groups, and the log cleaner", Report.Layout.SIDE_BY_SIDE, 1.5, 90),
-  LONG_LINK(
-      "A round trip of " + Scenario.ROUND_TRIP_MILLIS + " ms", Report.Layout.SIDE_BY_SIDE, 2, 60),
-  STRUCTURES("A lock and a map from a client", Report.Layout.SIDE_BY_SIDE, 1, 90),
-  START("The start of a server", Report.Layout.SIDE_BY_SIDE, 0, 0),
-  CATCH_UP("A large database, beside 200 commands a second", Report.Layout.SIDE_BY_SIDE, 0, 8),
-  FAILOVER(
-      "Failover with a timeout of " + Scenario.ELECTION_MILLIS + " ms",
-      Report.Layout.SIDE_BY_SIDE,
-      1,
-      4),
-  READS("Linearizable reads on the leader", Report.Layout.SIDE_BY_SIDE, 1, 60);
+  USUAL_TLS("The usual deployment with mutual TLS", 1, 80),
+  USUAL_ZONES("The usual deployment with a round trip of 2 ms", 1, 80),
+  USUAL("The usual deployment without TLS", 1, 80),
+  OPEN("One group under open load", 1, 60),
+  READS("Linearizable reads on the leader", 1, 60),
+  GROUPS("100 groups", 1.5, 90),
+  BUSY_GROUPS("100 busy groups, and the log cleaner", 1.5, 90),
+  LONG_LINK("A round trip of 40 ms", 2, 60),
+  STRUCTURES("A lock and a map from a client", 1, 90),
+  CATCH_UP("A large database, beside 200 commands a second", 0, 8),
+  FAILOVER("Failover with a timeout of " + Scenario.ELECTION_MILLIS + " ms", 0.5, 4);
 
   private static final int BYTES = 256;
 
   private final String title;
-  private final Report.Layout layout;
   private final double sliceSeconds;
   private final double warmUpSeconds;
 
-  Part(String title, Report.Layout layout, double sliceSeconds, double warmUpSeconds) {
+  Part(String title, double sliceSeconds, double warmUpSeconds) {
     this.title = title;
-    this.layout = layout;
     this.sliceSeconds = sliceSeconds;
     this.warmUpSeconds = warmUpSeconds;
   }
@@ -62,8 +39,9 @@ enum Part {
     return title;
   }
 
-  Report.Layout layout() {
-    return layout;
+  /** Returns the default number of rounds. Random timeouts decide a failover, so it needs many. */
+  int rounds() {
+    return this == FAILOVER ? 30 : 5;
   }
 
   double sliceSeconds() {
@@ -76,38 +54,15 @@ enum Part {
   }
 
   List<Candidate> candidates() {
-    Candidate leader = Candidate.quorate("leader", Scenario.LEADER);
-    Candidate plain = Candidate.quorate("no snapshots", Scenario.NO_SNAPSHOTS);
-    Candidate hedged = Candidate.quorate("hedged", Scenario.HEDGED_READS);
     return switch (this) {
-      case PROCESSES ->
-        besidePeers(
-            Scenario.LEADER, Library.JGROUPS_RAFT, Library.JGROUPS_RAFT_NAGLE, Library.SOFA_JRAFT);
-      case ONE_JVM -> besidePeers(Scenario.ONE_JVM, Library.JGROUPS_RAFT, Library.SOFA_JRAFT);
-      case THRIFT ->
-        List.of(leader, leader.control(), leader.variant("not thrifty", Scenario.NOT_THRIFTY));
-      case USES ->
-        List.of(
-            leader,
-            leader.control(),
-            leader.variant("100 groups", Scenario.MANY_GROUPS),
-            leader.variant("1 client", Scenario.ONE_CLIENT),
-            leader.variant("16 clients", Scenario.MANY_CLIENTS),
-            leader.variant("16 clients on one thread", Scenario.CLIENTS_ON_ONE_THREAD),
-            leader.variant("follower", Scenario.FOLLOWER));
-      case GROUPS -> besidePeers(Scenario.MANY_GROUPS, Library.SOFA_JRAFT);
-      case THOUSAND_GROUPS -> besidePeers(Scenario.THOUSAND_GROUPS);
-      case CLIENTS -> besidePeers(Scenario.MANY_CLIENTS, Library.SOFA_JRAFT);
-      case SNAPSHOTS ->
-        List.of(plain, plain.control(), plain.variant("default policy", Scenario.LARGE_SNAPSHOTS));
-      case READY_COUNTER -> besidePeers(Scenario.READY_COUNTER, Library.JGROUPS_RAFT);
-      case WAITING ->
-        List.of(leader, leader.control(), leader.variant("watches and timers", Scenario.WAITING));
-      case COUNTS -> List.of(leader, leader.variant("client", Scenario.ONE_CLIENT));
-      case GROUP_COUNTS -> List.of(Candidate.quorate("100 groups", Scenario.MANY_GROUPS));
-      case HEDGED_READS ->
-        List.of(hedged, hedged.control(), hedged.variant("not hedged", Scenario.READS));
-      case OPEN, READS -> besidePeers(Scenario.LEADER, Library.JGROUPS_RAFT, Library.SOFA_JRAFT);
+      case USUAL_TLS -> besidePeers(Scenario.TLS);
+      case USUAL_ZONES ->
+        concat(
+            besidePeers(Scenario.ZONES, Library.JGROUPS_RAFT, Library.SOFA_JRAFT),
+            List.of(Candidate.quorate("TLS", Scenario.ZONES_WITH_TLS)));
+      case GROUPS -> besidePeers(Scenario.MANY_GROUPS);
+      case USUAL, OPEN, READS ->
+        besidePeers(Scenario.PLAIN, Library.JGROUPS_RAFT, Library.SOFA_JRAFT);
       case BUSY_GROUPS -> besidePeers(Scenario.BUSY_GROUPS);
       case LONG_LINK -> besidePeers(Scenario.LONG_LINK);
       case STRUCTURES -> besidePeers(Scenario.STRUCTURES, Library.ZOOKEEPER);
@@ -116,7 +71,6 @@ enum Part {
             besidePeers(Scenario.DATABASE, Library.SOFA_JRAFT),
             List.of(Candidate.quorate("copy", Scenario.PLAIN_COPY)));
       case FAILOVER -> besidePeers(Scenario.FAILOVER, Library.JGROUPS_RAFT, Library.SOFA_JRAFT);
-      case START -> besidePeers(Scenario.START, Library.JGROUPS_RAFT);
     };
   }
 
@@ -151,7 +105,7 @@ enum Part {
       case TRANSFER ->
         List.of(
             new Load(Load.Kind.TRANSFER, 0, 0),
-            new Load(Load.Kind.TRANSFER, Scenario.ROUND_TRIP_MILLIS, 0));
+            new Load(Load.Kind.TRANSFER, Scenario.LONG_LINK.roundTripMillis(), 0));
     };
   }
 
@@ -159,7 +113,7 @@ enum Part {
   List<Load> warmUpLoads(Options options) {
     return switch (this) {
       case OPEN ->
-        concat(inFlight(List.of(BYTES), List.of(1, 16, 256, 2048)), poisson(List.of(5000)));
+        concat(closed(Load.Kind.IN_FLIGHT, List.of(1, 16, 256, 2048)), poisson(List.of(5000)));
       case BUSY_GROUPS -> concat(loads(options), poisson(List.of(3000)));
       case CATCH_UP -> List.of(Load.inFlight(4, BYTES));
       // Each restart applies the whole log again, so it stays short.
@@ -171,41 +125,26 @@ enum Part {
   /** Returns the loads of the main stage, with the numbers that the options replace. */
   private List<Load> loads(Options options) {
     return switch (this) {
-      case PROCESSES, THRIFT -> inFlight(List.of(BYTES), options.inFlight(1, 16, 256, 2048));
-      case ONE_JVM -> inFlight(List.of(16, BYTES, 4096), options.inFlight(1, 16, 256, 2048));
-      case USES, GROUPS, THOUSAND_GROUPS, CLIENTS, BUSY_GROUPS ->
-        inFlight(List.of(BYTES), options.inFlight(256));
-      case SNAPSHOTS -> List.of(Load.perSecond(options.rate(), BYTES));
-      case READY_COUNTER, WAITING, COUNTS, GROUP_COUNTS ->
-        inFlight(List.of(BYTES), options.inFlight(1, 256));
-      case HEDGED_READS ->
-        Stream.of(
-                Load.Kind.OWN_WRITE_WITHOUT_LEADER,
-                Load.Kind.LINEARIZABLE_WITHOUT_LEADER,
-                Load.Kind.LINEARIZABLE_WITHOUT_FOLLOWER)
-            .map(kind -> new Load(kind, 1000, 0))
-            .toList();
+      case USUAL, USUAL_TLS, USUAL_ZONES ->
+        concat(
+            closed(Load.Kind.WRITERS, options.inFlight(16)),
+            closed(Load.Kind.MOSTLY_READERS, options.inFlight(16)));
+      case GROUPS, BUSY_GROUPS -> closed(Load.Kind.IN_FLIGHT, options.inFlight(256));
       case OPEN ->
         concat(
-            inFlight(List.of(BYTES), options.inFlight(1, 16, 256)),
+            closed(Load.Kind.IN_FLIGHT, options.inFlight(1, 16, 256)),
             poisson(options.offered(1000, 5000, 20_000, 40_000, 60_000, 90_000, 130_000)));
       case LONG_LINK -> poisson(options.offered(20_000));
       case STRUCTURES ->
         concat(
             List.of(new Load(Load.Kind.LOCK, 1, 0)),
-            options.inFlight(1, 16).stream()
-                .map(amount -> new Load(Load.Kind.PUT, amount, BYTES))
-                .toList());
+            closed(Load.Kind.PUT, options.inFlight(1, 16)));
       case CATCH_UP -> List.of(new Load(Load.Kind.CATCH_UP, options.mebibytes(), BYTES));
       case FAILOVER ->
         List.of(
             new Load(Load.Kind.LEADER_KILLED, 1, BYTES),
             new Load(Load.Kind.LEADER_VANISHES, 1, BYTES));
-      case READS ->
-        options.inFlight(1, 16, 256).stream()
-            .map(amount -> new Load(Load.Kind.READ, amount, 0))
-            .toList();
-      case START -> List.of(new Load(Load.Kind.START, 1, BYTES));
+      case READS -> closed(Load.Kind.READ, options.inFlight(1, 16, 256));
     };
   }
 
@@ -217,10 +156,8 @@ enum Part {
     return rates.stream().map(rate -> Load.poisson(rate, BYTES)).toList();
   }
 
-  private static List<Load> inFlight(List<Integer> sizes, List<Integer> amounts) {
-    return sizes.stream()
-        .flatMap(bytes -> amounts.stream().map(amount -> Load.inFlight(amount, bytes)))
-        .toList();
+  private static List<Load> closed(Load.Kind kind, List<Integer> amounts) {
+    return amounts.stream().map(amount -> new Load(kind, amount, BYTES)).toList();
   }
 
   /** Returns the name on the command line and in the results file. */

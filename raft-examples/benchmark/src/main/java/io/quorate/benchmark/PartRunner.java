@@ -1,26 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.benchmark;
 
-import static java.util.Objects.requireNonNull;
-
 import io.quorate.benchmark.cluster.Candidate;
 import io.quorate.benchmark.cluster.CatchUp;
 import io.quorate.benchmark.cluster.Cluster;
 import io.quorate.benchmark.cluster.Failover;
-import io.quorate.benchmark.cluster.Launcher;
-import io.quorate.benchmark.cluster.PerfStat;
 import io.quorate.benchmark.cluster.Slice;
 import io.quorate.benchmark.database.LargeState;
 import io.quorate.benchmark.host.Library;
 import io.quorate.benchmark.host.Load;
 import io.quorate.benchmark.results.Metric;
-import io.quorate.benchmark.results.Report;
 import io.quorate.benchmark.results.Results;
 import io.quorate.benchmark.results.RoundSelection;
 import io.quorate.benchmark.results.Sample;
 import io.quorate.examples.bench.engine.Figures;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -29,12 +25,16 @@ import java.util.Map;
 
 /** Starts the candidates of one part, warms them up, and lets them take turns. */
 final class PartRunner {
+  /** Number of failures in a row after which a peer gets no further turn. */
+  private static final int MAX_FAILURES = 3;
+
   private final Part part;
   private final Options options;
   private final PrintWriter progress;
   private final List<Candidate> candidates;
   private final List<String> notes = new ArrayList<>();
-  private final Map<Candidate, Cluster> clusters = new HashMap<>();
+  private final Clusters clusters;
+  private final Map<Candidate, Integer> failures = new HashMap<>();
   private final List<RoundSelection> selections = new ArrayList<>();
 
   /** The receiver of all results of the part so far. */
@@ -43,65 +43,87 @@ final class PartRunner {
   }
 
   private interface Turn {
-    Map<Metric, Double> measure(Candidate candidate, Load load)
+    Map<Metric, Double> measure(Cluster cluster, Load load)
         throws IOException, InterruptedException;
   }
 
-  PartRunner(Part part, Options options, PrintWriter progress) {
+  PartRunner(Part part, Options options, Clusters clusters, PrintWriter progress) {
     this.part = part;
     this.options = options;
+    this.clusters = clusters;
     this.progress = progress;
     this.candidates = options.candidates(part);
   }
 
   Results run(Checkpoint checkpoint) throws IOException, InterruptedException {
-    try (Launcher launcher = new Launcher(options.directory(), options.jvmOptions())) {
-      Turn turn = start(launcher);
-      for (Stage stage : options.stages(part)) {
-        List<Load> loads = part.loads(stage, options, baselineRate());
-        if (stage != Stage.MAIN
-            && stage != Stage.BACKUP
-            && !options.warmUp(part).isZero()) {
-          // The warm-up has not run these loads.
-          var unused = measureRound(turn, loads.get(0), 0);
-        }
-        measure(turn, loads, checkpoint);
-      }
-      for (Cluster cluster : clusters.values()) {
-        cluster.stop();
-      }
-      return results();
-    }
-  }
-
-  private Turn start(Launcher launcher) throws IOException, InterruptedException {
-    if (part == Part.START) {
-      return (candidate, load) -> Slice.measureStart(candidate, launcher, load);
-    }
-    if (part == Part.CATCH_UP) {
-      LargeState state = LargeState.fill(launcher.directory(), options.mebibytes());
-      startClusters(launcher);
-      return (candidate, load) -> CatchUp.measure(cluster(candidate), state, load);
-    }
-    Slice slice = new Slice(sliceKind(), options.slice(part));
-    startClusters(launcher);
-    return part == Part.FAILOVER
-        ? (candidate, load) -> new Failover(cluster(candidate), slice.duration()).measure(load)
-        : (candidate, load) -> slice.measure(cluster(candidate), load);
-  }
-
-  private Cluster cluster(Candidate candidate) {
-    return requireNonNull(clusters.get(candidate));
-  }
-
-  private void startClusters(Launcher launcher) throws IOException, InterruptedException {
+    clusters.keepOnly(candidates);
+    Turn turn = newTurn();
     for (Candidate candidate : candidates) {
-      Cluster cluster = new Cluster(candidate, launcher);
-      clusters.put(candidate, cluster);
-      String warmUp = WarmUp.run(cluster, part.warmUpLoads(options), options.warmUp(part));
-      note("warm-up of " + candidate.name() + ": " + warmUp);
-      cluster.endTurn();
+      try {
+        warmUp(candidate);
+      } catch (IOException | RuntimeException e) {
+        onFailure(candidate, e);
+      }
     }
+    for (Stage stage : options.stages(part)) {
+      List<Load> loads = part.loads(stage, options, baselineRate());
+      if (stage != Stage.MAIN && stage != Stage.BACKUP && !options.warmUp(part).isZero()) {
+        // The warm-up has not run these loads.
+        var unused = measureRound(turn, loads.get(0), 0);
+      }
+      measure(turn, loads, checkpoint);
+    }
+    return results();
+  }
+
+  private Turn newTurn() throws IOException {
+    if (part == Part.CATCH_UP) {
+      LargeState state = LargeState.fill(clusters.directory(), options.mebibytes());
+      return (cluster, load) -> CatchUp.measure(cluster, state, load);
+    }
+    Duration slice = options.slice(part);
+    return part == Part.FAILOVER
+        ? (cluster, load) -> new Failover(cluster, slice).measure(load)
+        : new Slice(slice)::measure;
+  }
+
+  private void warmUp(Candidate candidate) throws IOException, InterruptedException {
+    // In a cluster of the previous part, most of the code is compiled already.
+    Duration limit = options.warmUp(part).dividedBy(clusters.isRunning(candidate) ? 4 : 1);
+    Cluster cluster = clusters.get(candidate);
+    cluster.beginTurn();
+    note("warm-up of " + candidate.name() + ": "
+        + WarmUp.run(cluster, part.warmUpLoads(options), limit));
+    cluster.endTurn();
+  }
+
+  /** Measures one turn. A peer that has failed begins it with a new cluster. */
+  private Map<Metric, Double> take(Turn turn, Candidate candidate, Load load)
+      throws IOException, InterruptedException {
+    if (failures.getOrDefault(candidate, 0) < MAX_FAILURES) {
+      try {
+        if (!clusters.isRunning(candidate)) {
+          warmUp(candidate);
+        }
+        Map<Metric, Double> figures = turn.measure(clusters.get(candidate), load);
+        failures.remove(candidate);
+        return figures;
+      } catch (IOException | RuntimeException e) {
+        onFailure(candidate, e);
+      }
+    }
+    return Map.of(Metric.FAILED, 1.0);
+  }
+
+  /** Ends the cluster of a peer, or the whole run if Quorate has failed. */
+  private void onFailure(Candidate candidate, Exception failure) throws IOException {
+    String reason = candidate.name() + " FAILED: " + failure;
+    if (candidate.library() == Library.QUORATE) {
+      throw new IOException(reason, failure);
+    }
+    note(reason);
+    failures.merge(candidate, 1, Integer::sum);
+    clusters.kill(candidate);
   }
 
   /** Returns the median rate of the first load: of the other build, or of the first candidate. */
@@ -123,24 +145,11 @@ final class PartRunner {
         notes, selections.stream().flatMap(each -> each.samples().stream()).toList());
   }
 
-  private Slice.Kind sliceKind() {
-    if (part.layout() != Report.Layout.COUNTS) {
-      return Slice.Kind.TIMES;
-    }
-    note("wake-ups are the servers' voluntary context switches in /proc, also those for the disk");
-    if (PerfStat.isAvailable()) {
-      note("system calls and sched_waking are the servers' tracepoints in perf stat");
-      return Slice.Kind.COUNTS_WITH_PERF;
-    }
-    note("system calls are NOT COUNTED, because perf is missing or may not read tracepoints");
-    return Slice.Kind.COUNTS;
-  }
-
   /** Spreads the rounds of each load over the whole time, so that no bad minute decides a load. */
   private void measure(Turn turn, List<Load> loads, Checkpoint checkpoint)
       throws IOException, InterruptedException {
     List<RoundSelection> stage =
-        loads.stream().map(load -> options.newSelection()).toList();
+        loads.stream().map(load -> options.newSelection(part)).toList();
     selections.addAll(stage);
     for (int round = 1; stage.stream().anyMatch(RoundSelection::needsRound); round++) {
       progress.println(part + ": round " + round);
@@ -168,10 +177,8 @@ final class PartRunner {
               load.title(),
               round,
               candidate.name(),
-              candidate.baseline(),
-              candidate.library() != Library.QUORATE,
               true,
-              turn.measure(candidate, load)));
+              take(turn, candidate, load)));
     }
     return candidates.stream().filter(turns::contains).map(samples::get).toList();
   }

@@ -3,7 +3,6 @@ package io.quorate.benchmark;
 
 import io.quorate.benchmark.cluster.Cluster;
 import io.quorate.benchmark.host.Load;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -18,8 +17,7 @@ final class WarmUp {
   private WarmUp() {}
 
   /** Returns a sentence that says how the warm-up ended. */
-  static String run(Cluster cluster, List<Load> loads, Duration limit)
-      throws IOException, InterruptedException {
+  static String run(Cluster cluster, List<Load> loads, Duration limit) throws InterruptedException {
     cluster.awaitReady();
     if (limit.isZero()) {
       return "none";
@@ -40,7 +38,7 @@ final class WarmUp {
   }
 
   private static double compilerShare(Cluster cluster, List<Load> loads, Duration step)
-      throws IOException, InterruptedException {
+      throws InterruptedException {
     long begin = System.nanoTime();
     long compiled = cluster.usage().compilerMillis();
     for (Load load : loads) {

@@ -18,8 +18,8 @@ class OptionsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "everything | everything is not a part. The parts are processes, one-jvm,",
-        "counts everything | everything is not a part",
+        "everything | everything is not a part. The parts are usual-tls, usual-zones,",
+        "open everything | everything is not a part",
         "--everything | Unknown option",
         "--rounds 0 | --rounds must be from 1",
         "--slice NaN | --slice must be from",
@@ -29,7 +29,7 @@ class OptionsTest {
         "--offered 0 | --offered must be from 1",
         "busy-groups --skip main | without a rate",
         "--dir no-such-directory | is not a writable directory",
-        "counts --only SOFAJRaft | is none of [leader, client]",
+        "groups --only SOFAJRaft | is none of [Quorate, control]",
         "--other-build no-such.jar | does not exist",
         "--out pom.xml | cannot be a directory",
         "--report no-such.csv | does not exist",
@@ -48,8 +48,8 @@ class OptionsTest {
   @Test
   void aReportExplainsItselfAndNamesItsPlots(@TempDir Path out) throws IOException {
     Path file = Files.writeString(out.resolve("results.csv"), """
-        part,load,round,candidate,baseline,peer,kept,rate
-        processes,16 B x 1,1,Quorate,,false,true,300
+        part,load,round,candidate,kept,offered,rate,failed,p50_millis,p99_millis
+        open,low,1,Quorate,true,300,300,0,1,2
         """);
     StringWriter text = new StringWriter();
     int exitCode = BenchmarkMain.commandLine()
@@ -57,7 +57,6 @@ class OptionsTest {
         .setErr(new PrintWriter(text))
         .execute("--report=" + file, "--out=" + out);
     assertThat(exitCode).isZero();
-    assertThat(text.toString())
-        .contains("## Legend", out.resolve("processes.svg").toString());
+    assertThat(text.toString()).contains("## Legend", out.resolve("open.svg").toString());
   }
 }

@@ -30,28 +30,41 @@ class SmokeTest {
 
   @Test
   void measuresRequests() throws Exception {
-    assertThat(run("open clients counts hedged-reads structures"
-            + " --only Quorate,jgroups-raft,SOFAJRaft,ZooKeeper,client,hedged"))
-        .hasSize(16)
+    assertThat(run("usual open reads structures --only Quorate,jgroups-raft,SOFAJRaft,ZooKeeper"))
+        .hasSize(19)
         .allMatch(sample -> sample.get(Metric.RATE) > 0)
         .anyMatch(sample -> sample.get(Metric.SYNC_RATE) > 0);
     assertThat(out.resolve("open.svg")).exists();
-    assertThat(out.resolve("clients.svg")).exists();
   }
 
   @Test
-  void measuresCatchUpFailoverAndReads() throws Exception {
-    assertThat(run("catch-up failover reads --only Quorate"))
-        .hasSize(5)
+  void measuresCatchUpAndFailover() throws Exception {
+    assertThat(run("catch-up failover --only Quorate"))
+        .hasSize(4)
         .allMatch(SmokeTest::hasMainFigure);
   }
 
   @Test
   @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
   void measuresTheSameForThePeers() throws Exception {
-    assertThat(run("catch-up failover reads --only jgroups-raft,SOFAJRaft,copy"))
-        .hasSize(8)
+    assertThat(run("catch-up failover usual-zones --only jgroups-raft,SOFAJRaft,copy"))
+        .hasSize(10)
         .allMatch(SmokeTest::hasMainFigure);
+  }
+
+  @Test
+  void aPeerThatFailsLeavesTheFiguresOfTheOthers() throws Exception {
+    // Without the script, the jars of the peers are missing.
+    List<String> java = List.of(
+        System.getProperty("java.home") + "/bin/java",
+        "-cp",
+        "target/raft-benchmark.jar:target/lib/*",
+        BenchmarkMain.class.getName());
+    assertThat(run(java, "usual-zones --only TLS,jgroups-raft", 1))
+        .hasSize(4)
+        .allMatch(sample ->
+            sample.get(sample.candidate().equals("TLS") ? Metric.RATE : Metric.FAILED) > 0);
+    assertThat(out.resolve("results.csv")).content().contains("jgroups-raft FAILED");
   }
 
   @Test
@@ -71,14 +84,19 @@ class SmokeTest {
   }
 
   private List<Sample> run(String arguments) throws Exception {
-    List<String> command = new ArrayList<>(List.of("./run", "--dir=" + data, "--out=" + out));
+    return run(List.of("./run"), arguments, 0);
+  }
+
+  private List<Sample> run(List<String> program, String arguments, int exitCode) throws Exception {
+    List<String> command = new ArrayList<>(program);
+    command.addAll(List.of("--dir=" + data, "--out=" + out));
     command.addAll(List.of((arguments + BRIEFLY).split(" ", -1)));
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().put("NO_BUILD", "1");
     Process process = builder.start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
-    assertThat(process.waitFor()).as(output).isZero();
+    assertThat(process.waitFor()).as(output).isEqualTo(exitCode);
     assertThat(data).isEmptyDirectory();
     return Results.parse(Files.readString(out.resolve("results.csv"))).samples();
   }

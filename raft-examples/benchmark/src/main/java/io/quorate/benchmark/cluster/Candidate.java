@@ -8,27 +8,20 @@ import io.quorate.benchmark.results.Sample;
 /**
  * One of the clusters that take turns.
  *
- * @param baseline name of the candidate to which the ratios of this one refer, or an empty text
  * @param build class path of another build of Quorate, or an empty text
  */
-public record Candidate(
-    String name, Library library, Scenario scenario, String baseline, String build) {
+public record Candidate(String name, Library library, Scenario scenario, String build) {
   public static Candidate quorate(String name, Scenario scenario) {
-    return new Candidate(name, Library.QUORATE, scenario, "", "");
+    return new Candidate(name, Library.QUORATE, scenario, "");
   }
 
   public static Candidate peer(Library library, Scenario scenario) {
-    return new Candidate(library.title(), library, scenario, "", "");
-  }
-
-  /** Returns a candidate that is compared with this one. */
-  public Candidate variant(String variantName, Scenario variantScenario) {
-    return new Candidate(variantName, library, variantScenario, name, build);
+    return new Candidate(library.title(), library, scenario, "");
   }
 
   /** Returns an equal cluster. Its ratio to this one shows the noise of the measurement. */
   public Candidate control() {
-    return variant(Sample.CONTROL, scenario);
+    return new Candidate(Sample.CONTROL, library, scenario, build);
   }
 
   public boolean measuresQuorate() {
@@ -41,6 +34,6 @@ public record Candidate(
 
   /** Returns this candidate with the classes of another build. */
   public Candidate withBuild(String classPath) {
-    return new Candidate(name + " (other build)", library, scenario, name, classPath);
+    return new Candidate(name + " (other build)", library, scenario, classPath);
   }
 }

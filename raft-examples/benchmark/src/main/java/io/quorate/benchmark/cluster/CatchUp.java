@@ -60,7 +60,7 @@ public final class CatchUp {
     cluster.awaitQuiet();
     CatchUp turn = new CatchUp(cluster, leader, state, load);
     HostSettings receiver = cluster.newServer();
-    Path target = Files.createDirectories(receiver.directory(receiver.servers().get(0)));
+    Path target = Files.createDirectories(receiver.directory(receiver.server()));
     if (cluster.candidate().scenario() == Scenario.PLAIN_COPY) {
       turn.besideCommands(begin -> state.copyTo(target.resolve("copy")));
     } else if (load.kind() == Load.Kind.BACKUP) {
@@ -106,7 +106,7 @@ public final class CatchUp {
 
   /** The client verifies the checksum of the backup. */
   private void backUp(Path directory) throws IOException, InterruptedException {
-    ChildJvm<Host> client = cluster.start(cluster.settings(List.of()));
+    ChildJvm<Host> client = cluster.start(cluster.settings(HostSettings.CLIENT));
     DiskGrowth received = new DiskGrowth(directory);
     String file = directory.resolve("backup").toString();
     besideCommands(begin -> {

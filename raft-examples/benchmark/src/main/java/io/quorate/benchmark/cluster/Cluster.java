@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -42,32 +41,41 @@ public final class Cluster {
     this.directory = launcher.newDirectory();
     this.launcher = launcher;
     reservePorts(Scenario.SERVERS);
-    List<Integer> all = IntStream.range(0, Scenario.SERVERS).boxed().toList();
-    if (candidate.scenario() == Scenario.LONG_LINK) {
-      // The links run in this process, so their CPU time does not count for the candidate.
-      HostSettings settings = settings(all);
-      Duration roundTrip = Duration.ofMillis(Scenario.ROUND_TRIP_MILLIS);
-      for (int server : all) {
-        links.add(new TcpProxy(settings.secondPort(server))
-            .target(settings.port(server))
-            .roundTrip(roundTrip));
-      }
+    try {
+      startLinks();
+      startProcesses();
+    } catch (IOException | RuntimeException e) {
+      kill();
+      throw e;
     }
-    List<List<Integer>> processes = candidate.scenario() == Scenario.ONE_JVM
-        ? List.of(all)
-        : all.stream().map(List::of).toList();
-    for (List<Integer> numbers : processes) {
-      servers.add(launcher.start(candidate, settings(numbers)));
-      if (candidate.library().isJGroups()) {
+  }
+
+  /** Runs the links in this process, so that their CPU time does not count for the candidate. */
+  private void startLinks() throws IOException {
+    for (int server = 0; candidate.scenario().hasProxies() && server < Scenario.SERVERS; server++) {
+      HostSettings settings = settings(server);
+      links.add(new TcpProxy(settings.secondPort(server))
+          .target(settings.port(server))
+          .roundTrip(Duration.ofMillis(candidate.scenario().roundTripMillis()))
+          .mayStayIdle());
+    }
+  }
+
+  private void startProcesses() throws IOException {
+    if (candidate.scenario().hasTls()) {
+      Certificates.writeTo(directory);
+    }
+    boolean startsInTurn = candidate.library() == Library.JGROUPS_RAFT;
+    for (int server = 0; server < Scenario.SERVERS; server++) {
+      servers.add(launcher.start(candidate, settings(server)));
+      if (startsInTurn) {
         // Members that start together may form separate views, which take up to 30 s to merge.
-        servers.get(servers.size() - 1).awaitStart();
+        servers.get(server).awaitStart();
       }
     }
-    if (!candidate.library().isJGroups()) {
-      servers.forEach(ChildJvm::awaitStart);
-    }
-    if (candidate.scenario().clients() > 0) {
-      clients.add(launcher.start(candidate, settings(List.of())));
+    servers.forEach(ChildJvm::awaitStart);
+    if (candidate.scenario() == Scenario.STRUCTURES) {
+      clients.add(launcher.start(candidate, settings(HostSettings.CLIENT)));
       clients.forEach(ChildJvm::awaitStart);
     }
   }
@@ -81,7 +89,7 @@ public final class Cluster {
   /** Returns the settings of a further server, which is no member yet. */
   HostSettings newServer() {
     reservePorts(1);
-    return settings(List.of(ports.size() / HostSettings.PORTS_OF_SERVER - 1));
+    return settings(ports.size() / HostSettings.PORTS_OF_SERVER - 1);
   }
 
   /** Starts a further process, which the caller ends. */
@@ -94,7 +102,7 @@ public final class Cluster {
   /** Starts a killed server again, with its data. */
   void restart(ChildJvm<Host> server) throws IOException {
     int number = servers.indexOf(server);
-    servers.set(number, start(settings(List.of(number))));
+    servers.set(number, start(settings(number)));
   }
 
   List<ChildJvm<Host>> servers() {
@@ -102,16 +110,16 @@ public final class Cluster {
   }
 
   Path directoryOf(ChildJvm<Host> server) {
-    return settings(List.of()).directory(servers.indexOf(server));
+    return settings(HostSettings.CLIENT).directory(servers.indexOf(server));
   }
 
-  HostSettings settings(List<Integer> numbers) {
+  HostSettings settings(int server) {
     return new HostSettings(
         candidate.library(),
         candidate.scenario(),
         directory.toString(),
         List.copyOf(ports),
-        numbers);
+        server);
   }
 
   public Candidate candidate() {
@@ -122,35 +130,14 @@ public final class Cluster {
     return Stream.concat(servers.stream(), clients.stream()).toList();
   }
 
-  List<Long> serverPids() {
-    return servers.stream().map(ChildJvm::pid).toList();
-  }
-
   List<Long> pids() {
     return processes().stream().map(ChildJvm::pid).toList();
   }
 
-  Usage serverUsage() {
-    return usage(servers);
-  }
-
-  Usage clientUsage() {
-    return usage(clients);
-  }
-
   public Usage usage() {
-    return usage(processes());
-  }
-
-  private static Usage usage(List<ChildJvm<Host>> processes) {
-    return processes.stream()
+    return processes().stream()
         .map(process -> process.call(host -> Usage.ofThisProcess()))
         .reduce(Usage.NOTHING, Usage::plus);
-  }
-
-  /** Returns the number of snapshots that the servers have written. */
-  long snapshots() {
-    return servers.stream().mapToLong(server -> server.call(Host::snapshots)).sum();
   }
 
   /** Returns how often the servers have synced their logs. */
@@ -159,7 +146,7 @@ public final class Cluster {
   }
 
   /** Ends the pause that {@link #endTurn} may have begun, and lets the timers catch up. */
-  void beginTurn() throws IOException, InterruptedException {
+  public void beginTurn() throws IOException, InterruptedException {
     if (pause != null) {
       pause.close();
       pause = null;
@@ -174,7 +161,10 @@ public final class Cluster {
 
   /** Fails unless each link has carried this many bytes since the previous call. */
   void requireCarried(long bytes) {
-    links.forEach(link -> link.requireCarried(bytes));
+    // A peer may use one connection in both directions.
+    if (candidate.library() == Library.QUORATE) {
+      links.forEach(link -> link.requireCarried(bytes));
+    }
   }
 
   /** Waits until each server has its role, and returns the processes that generate the load. */
@@ -185,7 +175,7 @@ public final class Cluster {
           processes().stream().collect(Collectors.groupingBy(process -> process.call(Host::state)));
       List<ChildJvm<Host>> generators = states.get(Host.State.TAKES_LOAD);
       if (generators != null && !states.containsKey(Host.State.NOT_READY)) {
-        return new Generators(generators, serverPids());
+        return new Generators(generators, servers());
       }
       Thread.sleep(POLL_MILLIS);
     }
@@ -211,6 +201,12 @@ public final class Cluster {
       pause = new Pause(pids());
     }
     return isQuiet;
+  }
+
+  /** Ends processes that may not answer any more. */
+  public void kill() throws IOException {
+    processes().forEach(ChildJvm::kill);
+    stop();
   }
 
   /** Lets the processes exit, so that a profiler can write its file. */

@@ -21,7 +21,7 @@ import java.util.concurrent.ThreadLocalRandom;
  * @param leadIn least time for which the whole cluster has committed commands before the signal
  */
 public record Failover(Cluster cluster, Duration leadIn) {
-  private static final Duration LIMIT = Duration.ofSeconds(90);
+  private static final Duration LIMIT = Duration.ofSeconds(30);
   private static final int ATTEMPTS = 5;
 
   /** Returns the figures, after it has started the former leader again. */

@@ -43,15 +43,11 @@ public final class Launcher implements AutoCloseable {
   }
 
   ChildJvm<Host> start(Candidate candidate, HostSettings settings) throws IOException {
-    String heap = candidate.scenario().hasDatabase()
-        ? "256m"
-        : Math.max(1, settings.servers().size()) + "g";
+    String heap = candidate.scenario().hasDatabase() ? "256m" : "1g";
     List<String> options = new ArrayList<>(List.of(
         "-Xms" + heap,
         "-Xmx" + heap,
         "-XX:+UseG1GC",
-        // Otherwise the JIT compiler reads the files of the cgroup, which count as system calls.
-        "-XX:-UseDynamicNumberOfCompilerThreads",
         "-XX:+DisplayVMOutputToStderr",
         "-Djava.net.preferIPv4Stack=true",
         "-Djava.io.tmpdir=" + settings.directory(),

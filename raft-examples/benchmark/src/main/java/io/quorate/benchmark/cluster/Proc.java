@@ -7,7 +7,6 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -79,25 +78,6 @@ final class Proc {
   static double peakMebibytes(long pid) throws IOException {
     return Long.parseLong(value(ROOT.resolve(pid + "/status"), "VmHWM").replace(" kB", ""))
         / 1024.0;
-  }
-
-  /** Returns for each thread how often it has gone to sleep, and so how often it was woken. */
-  static Map<Path, Long> sleeps(List<Long> pids) throws IOException {
-    Map<Path, Long> sleeps = new HashMap<>();
-    for (long pid : pids) {
-      try (DirectoryStream<Path> threads = Files.newDirectoryStream(ROOT.resolve(pid + "/task"))) {
-        threads.forEach(thread -> sleeps.put(thread, sleeps(thread)));
-      }
-    }
-    return sleeps;
-  }
-
-  private static long sleeps(Path thread) {
-    try {
-      return Long.parseLong(value(thread.resolve("status"), "voluntary_ctxt_switches"));
-    } catch (IOException ended) {
-      return 0;
-    }
   }
 
   /** Returns the growth of all counters. A counter that is gone does not count. */

@@ -49,7 +49,7 @@ public final class Background {
     firstWrite = result;
     var unused = inThread(() -> {
       while (!result.isDone()) {
-        if (target.isLeader()
+        if (target.takesLoad()
             && target
                 .send(new byte[COMMAND_BYTES])
                 .handle((it, failure) -> failure == null)

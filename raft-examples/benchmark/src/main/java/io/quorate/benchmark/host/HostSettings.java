@@ -14,16 +14,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param directory parent of the servers' directories
  * @param ports three ports for each server of the cluster
- * @param servers numbers of the servers in this process, from 0; none in the process of the clients
+ * @param server number of the server in this process, from 0, or {@link #CLIENT}
  */
 public record HostSettings(
-    Library library,
-    Scenario scenario,
-    String directory,
-    List<Integer> ports,
-    List<Integer> servers)
+    Library library, Scenario scenario, String directory, List<Integer> ports, int server)
     implements Serializable {
   public static final int PORTS_OF_SERVER = 3;
+  public static final int CLIENT = -1;
 
   static final String CLUSTER = "bench";
   static final String LOOPBACK = "127.0.0.1";
@@ -56,7 +53,11 @@ public record HostSettings(
 
   /** Returns the address to which the other servers connect. */
   String advertisedAddress(int server) {
-    return scenario == Scenario.LONG_LINK ? LOOPBACK + ":" + secondPort(server) : address(server);
+    return LOOPBACK + ":" + advertisedPort(server);
+  }
+
+  int advertisedPort(int server) {
+    return scenario.hasProxies() ? secondPort(server) : port(server);
   }
 
   String address(int server) {

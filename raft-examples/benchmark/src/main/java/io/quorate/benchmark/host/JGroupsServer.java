@@ -12,9 +12,6 @@ import java.util.concurrent.CompletableFuture;
 import org.jgroups.JChannel;
 import org.jgroups.raft.RaftHandle;
 import org.jgroups.raft.StateMachine;
-import org.jgroups.raft.blocks.CounterService;
-import org.jgroups.raft.blocks.RaftAsyncCounter;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A server of jgroups-raft with the protocol stack that it ships, but over TCP. It syncs its log,
@@ -27,10 +24,11 @@ final class JGroupsServer implements Target {
         <TCP bind_addr="127.0.0.1" bind_port="%d" port_range="0" recv_buf_size="5M"
             send_buf_size="5M" diag.enabled="false" bundler.max_size="64K"
             thread_pool.min_threads="2" thread_pool.max_threads="100"
-            thread_pool.keep_alive_time="5000" tcp_nodelay="%b"/>
+            thread_pool.keep_alive_time="5000" tcp_nodelay="true"
+            external_addr="127.0.0.1" external_port="%d"/>
         <TCPPING initial_hosts="%s" port_range="0"/>
         <MERGE3 max_interval="30000" min_interval="10000"/>
-        <FD_SOCK bind_addr="127.0.0.1" start_port="%d"/>
+        <FD_SOCK bind_addr="127.0.0.1" start_port="%d" external_port="%<d"/>
         %s
         <pbcast.NAKACK2 xmit_interval="500" xmit_table_num_rows="100"
             xmit_table_msgs_per_row="2000" xmit_table_max_compaction_time="30000"
@@ -62,21 +60,19 @@ final class JGroupsServer implements Target {
 
   private final State state = new State();
   private final RaftHandle handle;
-  private final @Nullable CounterService counters;
-  private @Nullable RaftAsyncCounter counter;
 
   JGroupsServer(HostSettings settings, int number) throws Exception {
     String hosts = String.join(
         ",",
         HostSettings.forAllServers(
-            server -> HostSettings.LOOPBACK + "[" + settings.port(server) + "]"));
+            server -> HostSettings.LOOPBACK + "[" + settings.advertisedPort(server) + "]"));
     String stack = String.format(
         Locale.ROOT,
         STACK,
         settings.port(number),
-        settings.library() != Library.JGROUPS_RAFT_NAGLE,
+        settings.advertisedPort(number),
         hosts,
-        settings.secondPort(number),
+        settings.thirdPort(number),
         settings.scenario() == Scenario.FAILOVER ? FAST_DETECTION : USUAL_DETECTION,
         String.join(",", HostSettings.forAllServers(HostSettings::name)),
         HostSettings.name(number),
@@ -85,8 +81,7 @@ final class JGroupsServer implements Target {
             new ByteArrayInputStream(stack.getBytes(StandardCharsets.UTF_8)))
         .name(HostSettings.name(number));
     handle = new RaftHandle(channel, state);
-    // The service replaces the state machine of the channel.
-    counters = settings.scenario() == Scenario.READY_COUNTER ? new CounterService(channel) : null;
+
     channel.connect(HostSettings.CLUSTER);
   }
 
@@ -103,12 +98,7 @@ final class JGroupsServer implements Target {
   @Override
   public CompletableFuture<?> send(byte[] command) {
     try {
-      if (counters != null) {
-        if (counter == null) {
-          counter = counters.getOrCreateCounter("counter", 0).async();
-        }
-        return counter.addAndGet(1).toCompletableFuture();
-      }
+
       return handle.setAsync(command, 0, command.length);
     } catch (Exception e) {
       return CompletableFuture.failedFuture(e);

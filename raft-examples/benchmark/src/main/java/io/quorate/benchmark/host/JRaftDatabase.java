@@ -33,7 +33,7 @@ final class JRaftDatabase implements Target, DatabaseServer {
       var raft = options.getRaftOptions();
       raft.setMaxByteCountPerRpc(Math.max(raft.getMaxByteCountPerRpc(), Utils.RAFT_DATA_BUF_SIZE));
     });
-    node = server.firstGroup();
+    node = server.node();
   }
 
   @Override
@@ -78,10 +78,7 @@ final class JRaftDatabase implements Target, DatabaseServer {
   }
 
   private static List<PeerId> peers(HostSettings settings) {
-    return settings.servers().stream()
-        .map(settings::address)
-        .map(PeerId::parsePeer)
-        .toList();
+    return List.of(PeerId.parsePeer(settings.address(settings.server())));
   }
 
   private static CompletableFuture<?> call(Consumer<Closure> request) {

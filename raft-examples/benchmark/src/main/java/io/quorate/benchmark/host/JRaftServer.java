@@ -20,67 +20,47 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A server of SOFAJRaft with its defaults: Bolt, a log in RocksDB that is synced, and pipelined
  * replication. It takes no snapshots and keeps no statistics of RocksDB, both to its advantage.
- * Several groups share the port and the timers, and the servers lead them in turn, as for Quorate.
  */
 final class JRaftServer implements Target {
+  private static final String GROUP = HostSettings.CLUSTER;
   private static final int HOUR_MILLIS = 3_600_000;
-
-  /** Election timeout while many groups start, which takes several seconds. */
-  private static final int START_MILLIS = 10_000;
 
   /** The default of Quorate, instead of two seconds. */
   private static final int READ_TIMEOUT_MILLIS = 10_000;
 
   private final State state = new State();
   private final Scenario scenario;
-  private final List<PeerId> servers;
-  private final List<Node> nodes = new ArrayList<>();
+  private final Node node;
 
-  /** Numbers of the groups that this server has led at the last check. */
-  private int[] led = {};
-
-  private int turn;
+  /** The way to the leader, if this server follows one that stays in office. */
+  private @Nullable JRaftForwarder forwarder;
 
   JRaftServer(HostSettings settings, int number, Consumer<NodeOptions> changes) throws IOException {
     scenario = settings.scenario();
-    if (scenario.groups() > 1) {
-      // All groups share these pools. Commands never end if one reaches its default of 64 threads.
-      System.setProperty("jraft.closure.threadpool.size.max", "2000");
-      System.setProperty("jraft.internal.closure.threadpool.size.max", "2000");
-    }
-    servers = members(settings).listPeers();
+
     // The server that RaftGroupService would create differs only in listening on all interfaces.
     RpcServer rpc = new BoltRpcServer(
         new com.alipay.remoting.rpc.RpcServer(HostSettings.LOOPBACK, settings.port(number), true));
     RaftRpcServerFactory.addRaftRequestProcessors(rpc);
-    rpc.registerProcessor(new JRaftClients.Processor(this));
-    for (int group = 0; group < scenario.groups(); group++) {
-      String name = groupName(group);
-      NodeOptions options = options(settings, settings.directory(number).resolve(name));
-      options.setFsm(group == 0 ? state : new State());
-      changes.accept(options);
-      PeerId self = PeerId.parsePeer(settings.address(number));
-      nodes.add(new RaftGroupService(name, self, options, rpc, true).start(false));
-    }
+    rpc.registerProcessor(new JRaftForwarder.Processor(this));
+    NodeOptions options = options(settings, settings.directory(number).resolve(GROUP));
+    options.setFsm(state);
+    changes.accept(options);
+    PeerId self = PeerId.parsePeer(settings.advertisedAddress(number));
+    node = new RaftGroupService(GROUP, self, options, rpc, true).start(false);
     rpc.init(null);
   }
 
-  static String groupName(int group) {
-    return HostSettings.CLUSTER + group;
-  }
-
-  static Configuration members(HostSettings settings) {
+  private static Configuration members(HostSettings settings) {
     return JRaftUtils.getConfiguration(
-        String.join(",", HostSettings.forAllServers(settings::address)));
+        String.join(",", HostSettings.forAllServers(settings::advertisedAddress)));
   }
 
   private static NodeOptions options(HostSettings settings, Path directory) throws IOException {
@@ -91,75 +71,45 @@ final class JRaftServer implements Target {
     options.setRaftMetaUri(directory.resolve("meta").toString());
     options.getRaftOptions().setSync(true);
     options.getRaftOptions().setOpenStatistics(false);
-    if (settings.scenario().groups() > 1) {
-      options.setElectionTimeoutMs(START_MILLIS);
-      // Each group has several queues, which allocate all their slots at the start.
-      options.getRaftOptions().setDisruptorBufferSize(2048);
-      options.setSharedTimerPool(true);
-      options.setSharedElectionTimer(true);
-      options.setSharedVoteTimer(true);
-      options.setSharedStepDownTimer(true);
-      options.setSharedSnapshotTimer(true);
-    }
+
     return options;
   }
 
-  /** Also keeps the first leaders in office while the cluster is paused between its turns. */
+  /** Also keeps the first leader in office while the cluster is paused between its turns. */
   @Override
   public boolean isReady() {
-    if (nodes.stream().map(Node::getLeaderId).anyMatch(id -> id == null || id.isEmpty())) {
+    PeerId leader = node.getLeaderId();
+    if (leader == null || leader.isEmpty()) {
       return false;
     }
-    if (nodes.size() > 1 && !spreadLeaders()) {
-      return false;
+    if (scenario != Scenario.FAILOVER && node.getOptions().getElectionTimeoutMs() != HOUR_MILLIS) {
+      node.resetElectionTimeoutMs(HOUR_MILLIS);
     }
-    for (Node node : nodes) {
-      if (scenario != Scenario.FAILOVER
-          && node.getOptions().getElectionTimeoutMs() != HOUR_MILLIS) {
-        node.resetElectionTimeoutMs(HOUR_MILLIS);
-      }
-    }
-    led = IntStream.range(0, nodes.size())
-        .filter(group -> nodes.get(group).isLeader())
-        .toArray();
     return true;
-  }
-
-  /** Hands over the groups that another server should lead. Returns whether all are in place. */
-  private boolean spreadLeaders() {
-    boolean areInPlace = true;
-    for (int group = 0; group < nodes.size(); group++) {
-      Node node = nodes.get(group);
-      PeerId wanted = servers.get(group % Scenario.SERVERS);
-      if (!wanted.equals(node.getLeaderId())) {
-        areInPlace = false;
-        if (node.isLeader()) {
-          node.transferLeadershipTo(wanted);
-        }
-      }
-    }
-    return areInPlace;
   }
 
   @Override
   public boolean takesLoad() {
-    return scenario.clients() == 0 && led.length > 0;
+    return node.isLeader(/* blocking= */ false);
+  }
+
+  @Override
+  public void prepare(Load load) {
+    if (forwarder == null && !takesLoad()) {
+      forwarder = new JRaftForwarder(node.getLeaderId().getEndpoint());
+    }
   }
 
   @Override
   public CompletableFuture<?> send(byte[] command) {
-    if (scenario == Scenario.FAILOVER) {
-      return propose(0, command);
-    }
-    turn = (turn + 1) % led.length;
-    return propose(led[turn], command);
+    return forwarder == null ? propose(command) : forwarder.send(command);
   }
 
   /** Uses ReadIndex, which by default confirms the leadership with a majority (ReadOnlySafe). */
   @Override
   public CompletableFuture<?> read() {
     CompletableFuture<Long> result = new CompletableFuture<>();
-    firstGroup().readIndex(new byte[0], new ReadIndexClosure(READ_TIMEOUT_MILLIS) {
+    node.readIndex(new byte[0], new ReadIndexClosure(READ_TIMEOUT_MILLIS) {
       @Override
       public void run(Status status, long index, byte[] context) {
         if (status.isOk()) {
@@ -173,22 +123,17 @@ final class JRaftServer implements Target {
   }
 
   @Override
-  public boolean isLeader() {
-    return firstGroup().isLeader(/* blocking= */ false);
-  }
-
-  @Override
   public long applied() {
     return state.counter.count();
   }
 
-  Node firstGroup() {
-    return nodes.get(0);
+  Node node() {
+    return node;
   }
 
-  CompletableFuture<byte[]> propose(int group, byte[] command) {
+  CompletableFuture<byte[]> propose(byte[] command) {
     Proposal proposal = new Proposal();
-    nodes.get(group).apply(new Task(ByteBuffer.wrap(command), proposal));
+    node.apply(new Task(ByteBuffer.wrap(command), proposal));
     return proposal.result;
   }
 

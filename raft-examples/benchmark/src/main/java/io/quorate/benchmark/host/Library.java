@@ -5,8 +5,7 @@ package io.quorate.benchmark.host;
 public enum Library {
   QUORATE("Quorate"),
   JGROUPS_RAFT("jgroups-raft"),
-  /** With Nagle's algorithm, which is the default of JGroups. */
-  JGROUPS_RAFT_NAGLE("jgroups-raft (Nagle)"),
+
   SOFA_JRAFT("SOFAJRaft"),
   ZOOKEEPER("ZooKeeper");
 
@@ -18,9 +17,5 @@ public enum Library {
 
   public String title() {
     return title;
-  }
-
-  public boolean isJGroups() {
-    return this == JGROUPS_RAFT || this == JGROUPS_RAFT_NAGLE;
   }
 }

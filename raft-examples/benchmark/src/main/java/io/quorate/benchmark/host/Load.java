@@ -2,7 +2,6 @@
 package io.quorate.benchmark.host;
 
 import java.io.Serializable;
-import java.util.OptionalInt;
 
 /**
  * The requests of a measurement.
@@ -25,8 +24,7 @@ public record Load(Kind kind, int amount, int commandBytes) implements Serializa
     CLEANER,
     /** The transfer of a snapshot. The amount is the round trip in milliseconds. */
     TRANSFER,
-    /** The start of a new cluster, and its first command. */
-    START,
+
     /** A new server gets the database. The amount is its size in MiB. */
     CATCH_UP,
     /** A client gets a backup of that database from the leader. */
@@ -36,10 +34,10 @@ public record Load(Kind kind, int amount, int commandBytes) implements Serializa
     LEADER_VANISHES,
     /** The same as {@link #IN_FLIGHT}, for linearizable reads. */
     READ,
-    /** Reads that see the client's own write, while the leader is paused. */
-    OWN_WRITE_WITHOUT_LEADER,
-    LINEARIZABLE_WITHOUT_LEADER,
-    LINEARIZABLE_WITHOUT_FOLLOWER
+    /** Threads on each server that wait for their commands. The amount counts those of one. */
+    WRITERS,
+    /** The same as {@link #WRITERS}, but nine of ten requests are linearizable reads. */
+    MOSTLY_READERS
   }
 
   public static Load inFlight(int commands, int commandBytes) {
@@ -56,21 +54,18 @@ public record Load(Kind kind, int amount, int commandBytes) implements Serializa
 
   /** Returns whether a {@link Host} runs this load until an event has ended. */
   public boolean isEvent() {
-    return kind == Kind.CLEANER || kind == Kind.TRANSFER || kind == Kind.START;
+    return kind == Kind.CLEANER || kind == Kind.TRANSFER;
   }
 
   /** Returns the part of this load for one of several generators. */
   public Load share(int generator, int generators) {
-    return new Load(kind, (amount + generators - 1 - generator) / generators, commandBytes);
+    return isOnAllServers()
+        ? this
+        : new Load(kind, (amount + generators - 1 - generator) / generators, commandBytes);
   }
 
-  /** Returns the number of the server that is paused during the measurement. Server 0 leads. */
-  public OptionalInt pausedServer() {
-    return switch (kind) {
-      case OWN_WRITE_WITHOUT_LEADER, LINEARIZABLE_WITHOUT_LEADER -> OptionalInt.of(0);
-      case LINEARIZABLE_WITHOUT_FOLLOWER -> OptionalInt.of(1);
-      default -> OptionalInt.empty();
-    };
+  public boolean isOnAllServers() {
+    return kind == Kind.WRITERS || kind == Kind.MOSTLY_READERS;
   }
 
   public String title() {
@@ -86,10 +81,8 @@ public record Load(Kind kind, int amount, int commandBytes) implements Serializa
       case LEADER_KILLED -> "leader killed";
       case LEADER_VANISHES -> "leader vanishes";
       case READ -> "read x " + amount;
-      case START -> "start to first write";
-      case OWN_WRITE_WITHOUT_LEADER -> "leader paused: after own write";
-      case LINEARIZABLE_WITHOUT_LEADER -> "leader paused: linearizable";
-      case LINEARIZABLE_WITHOUT_FOLLOWER -> "follower paused: linearizable";
+      case WRITERS -> "3 x " + amount + " threads: writes";
+      case MOSTLY_READERS -> "3 x " + amount + " threads: 90 % reads";
     };
   }
 }

@@ -77,12 +77,12 @@ final class QuorateDatabase implements Target, DatabaseServer {
 
   @Override
   public CompletableFuture<?> addLearner(HostSettings learner) {
-    int number = learner.servers().get(0);
+    int number = learner.server();
     return node.change(it -> it.addLearner(QuorateServer.id(number), learner.address(number)));
   }
 
   @Override
   public CompletableFuture<?> removeLearner(HostSettings learner) {
-    return node.change(it -> it.remove(QuorateServer.id(learner.servers().get(0))));
+    return node.change(it -> it.remove(QuorateServer.id(learner.server())));
   }
 }

@@ -9,75 +9,52 @@ import io.quorate.SnapshotPolicy;
 import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
-import io.quorate.structures.AtomicCounter;
 import io.quorate.structures.Structures;
 import io.quorate.transport.netty.NettyTransport;
+import io.quorate.transport.netty.Tls;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A server of Quorate with the default settings. Server 0 leads group 0, server 1 leads group 1,
  * and so on, so that the load always meets the code that the warm-up has compiled.
  */
 final class QuorateServer implements Target {
-  private static final int LARGE_STATE_MEBIBYTES = 64;
 
   private final Scenario scenario;
   private final int number;
-  private final QuorateState state;
+  private final QuorateState state = new QuorateState(0);
   private final List<RaftNode<Bytes, Bytes>> nodes;
   private final List<RaftNode<Bytes, Bytes>> leaders;
   private final List<RaftNode<Bytes, Bytes>> proposers;
-  private @Nullable AtomicCounter counter;
-
-  /** The state whose watches have not begun yet, or null. */
-  private @Nullable WaitingState waiting;
 
   private int turn;
 
   QuorateServer(HostSettings settings, int number) throws IOException {
     this.scenario = settings.scenario();
     this.number = number;
-    state = new QuorateState(scenario == Scenario.LARGE_SNAPSHOTS ? LARGE_STATE_MEBIBYTES : 0);
+
     nodes = scenario.groups() == 1 ? List.of(startNode(settings)) : startGroups(settings);
     leaders = IntStream.range(0, nodes.size())
         .filter(group -> group % Scenario.SERVERS == number)
         .mapToObj(nodes::get)
         .toList();
-    proposers = scenario == Scenario.FOLLOWER || scenario.hasAnyLeader() ? nodes : leaders;
+    proposers = nodes.size() == 1 ? nodes : leaders;
   }
 
   private RaftNode<Bytes, Bytes> startNode(HostSettings settings) throws IOException {
-    if (scenario == Scenario.READY_COUNTER) {
-      Structures structures = Structures.builder().start(node -> place(node, settings));
-      counter = structures.counter("counter");
-      return withoutTypes(structures.node());
-    }
+
     if (scenario == Scenario.STRUCTURES) {
       return withoutTypes(
           Structures.builder().clients().start(node -> place(node, settings)).node());
     }
-    if (scenario == Scenario.WAITING) {
-      waiting = new WaitingState();
-      return place(RaftNode.builder(waiting, Codec.bytes()), settings).start();
-    }
-    SnapshotPolicy policy =
-        scenario == Scenario.NO_SNAPSHOTS ? SnapshotPolicy.ON_DEMAND : SnapshotPolicy.DEFAULT;
-    RaftConfig.Builder config = RaftConfig.builder().snapshots(policy);
-    if (scenario == Scenario.NOT_THRIFTY) {
-      config.thriftyReplication(false);
-    }
-    return place(RaftNode.builder(state, Codec.bytes()), settings)
-        .config(config.build())
-        .clients(Codec.bytes())
-        .query(QuorateState.COUNT, question -> state.count())
-        .start();
+    return place(RaftNode.builder(state, Codec.bytes()), settings).start();
   }
 
   private <C, R> RaftNode.Builder<C, R> place(RaftNode.Builder<C, R> node, HostSettings settings) {
@@ -112,7 +89,10 @@ final class QuorateServer implements Target {
   static NettyTransport transport(HostSettings settings, int number) {
     var transport =
         NettyTransport.builder(HostSettings.CLUSTER, id(number)).listen(settings.address(number));
-    if (settings.scenario() == Scenario.LONG_LINK) {
+    if (settings.scenario().hasTls()) {
+      transport.tls(Tls.mutual(Path.of(settings.directory())));
+    }
+    if (settings.scenario().hasProxies()) {
       transport.advertise(settings.advertisedAddress(number));
     }
     return transport.build();
@@ -131,7 +111,7 @@ final class QuorateServer implements Target {
   /** Also asks for the leadership of the groups that this server should lead. */
   @Override
   public boolean isReady() {
-    if (scenario.hasAnyLeader()) {
+    if (scenario == Scenario.FAILOVER) {
       return firstGroup().status().leader() != null;
     }
     CompletableFuture<?>[] transfers = leaders.stream()
@@ -150,12 +130,10 @@ final class QuorateServer implements Target {
 
   @Override
   public boolean takesLoad() {
-    if (scenario.hasAnyLeader()) {
+    if (scenario == Scenario.FAILOVER) {
       return leads(firstGroup());
     }
-    return scenario == Scenario.FOLLOWER
-        ? number == 1
-        : scenario.clients() == 0 && !leaders.isEmpty();
+    return scenario != Scenario.STRUCTURES && !leaders.isEmpty();
   }
 
   RaftNode<Bytes, Bytes> firstGroup() {
@@ -171,13 +149,7 @@ final class QuorateServer implements Target {
 
   @Override
   public CompletableFuture<?> send(byte[] command) {
-    if (counter != null) {
-      return counter.addAndGetAsync(1);
-    }
-    if (waiting != null) {
-      waiting.watchOn(nodes.get(0));
-      waiting = null;
-    }
+
     turn = (turn + 1) % proposers.size();
     return proposers.get(turn).propose(Bytes.wrap(command));
   }
@@ -195,10 +167,5 @@ final class QuorateServer implements Target {
   @Override
   public long syncs() {
     return firstGroup().metrics().syncs().total().count();
-  }
-
-  @Override
-  public long snapshots() {
-    return nodes.get(0).metrics().snapshots().count();
   }
 }

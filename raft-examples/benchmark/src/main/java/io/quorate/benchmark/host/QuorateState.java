@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.benchmark.host;
 
-import io.quorate.Codec;
 import io.quorate.Entry;
-import io.quorate.Query;
 import io.quorate.StateMachine;
 import io.quorate.model.Bytes;
 import java.io.DataInputStream;
@@ -18,7 +16,6 @@ import java.util.Random;
  * so that a measurement shows only the work of the library.
  */
 final class QuorateState implements StateMachine<Bytes, Bytes> {
-  static final Query<Bytes, Long> COUNT = new Query<>("count", Codec.bytes(), Codec.int64());
 
   private static final byte[] MEBIBYTE = new byte[1 << 20];
 

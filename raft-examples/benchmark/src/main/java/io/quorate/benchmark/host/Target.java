@@ -3,17 +3,17 @@ package io.quorate.benchmark.host;
 
 import java.util.concurrent.CompletableFuture;
 
-/** A server or a set of clients, to which one thread sends requests. It ends with its process. */
+/** A server or a client, which takes requests. It ends with its process. */
 interface Target {
   /** Returns whether the server has the role that the scenario gives it. */
   default boolean isReady() {
     return true;
   }
 
-  /** Returns whether the scenario sends its load here. */
+  /** Returns whether this is the leader, or the client of a scenario that has one. */
   boolean takesLoad();
 
-  /** Prepares a round of the log cleaner, or a load during which a server will be paused. */
+  /** Prepares a round of the log cleaner, or a load on all servers. */
   default void prepare(Load load) {}
 
   /** Starts a request. The future of a command completes when the command has been applied. */
@@ -22,11 +22,6 @@ interface Target {
   /** Starts a linearizable read of the counter. */
   default CompletableFuture<?> read() {
     throw new UnsupportedOperationException("this target has no reads");
-  }
-
-  /** Returns whether the server leads at this moment, in {@link Scenario#FAILOVER}. */
-  default boolean isLeader() {
-    return takesLoad();
   }
 
   /** Returns the number of commands in the server's state. */
@@ -41,11 +36,6 @@ interface Target {
 
   /** Returns how often the server has synced its log, or 0 if it does not count that. */
   default long syncs() {
-    return 0;
-  }
-
-  /** Returns the number of snapshots that the server has written. */
-  default long snapshots() {
     return 0;
   }
 }

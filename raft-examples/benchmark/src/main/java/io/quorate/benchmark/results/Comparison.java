@@ -2,11 +2,9 @@
 package io.quorate.benchmark.results;
 
 import io.quorate.examples.bench.engine.Figures;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -47,21 +45,6 @@ final class Comparison {
 
   Figures figures(String candidate, Metric metric) {
     return metric.figures(samples(candidate));
-  }
-
-  String baseline(String candidate) {
-    return samples(candidate).stream().map(Sample::baseline).findFirst().orElse("");
-  }
-
-  boolean isPeer(String candidate) {
-    return samples(candidate).stream().anyMatch(Sample::isPeer);
-  }
-
-  /** Returns the peer with the highest median throughput. */
-  Optional<String> bestPeer() {
-    return candidates().stream()
-        .filter(this::isPeer)
-        .max(Comparator.comparingDouble(peer -> figures(peer, Metric.RATE).median()));
   }
 
   /** Returns the ratio within each round, because the machine changes between rounds. */

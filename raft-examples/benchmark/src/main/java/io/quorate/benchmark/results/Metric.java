@@ -11,25 +11,11 @@ public enum Metric {
   P50_MILLIS("p50 ms", 2),
   P99_MILLIS("p99 ms", 2),
   MAX_MILLIS("max ms", 1),
-  P99_IN_DELAYS("p99 / hedging delay", 2),
+
   FAILED("failed", 0),
   /** CPU time of all processes for each request. */
   CPU_MICROS("CPU us", 1),
-  /** Snapshots that the three servers have completed. */
-  SNAPSHOTS("snapshots", 0),
-  /**
-   * Voluntary context switches of the servers for each request. They include waits for the disk.
-   */
-  WAKE_UPS("wake-ups", 2),
-  /** The tracepoint {@code sched_waking} while a thread of the servers runs, for each request. */
-  WAKINGS("sched_waking", 2),
-  SYSTEM_CALLS("system calls", 2),
-  FUTEX_CALLS("futex", 2),
-  SYNCS("fdatasync", 3),
-  /** Allocation for each request, including the command and the load generator. */
-  BYTES("bytes allocated", 0),
-  SERVER_BYTES("by servers", 0),
-  CLIENT_BYTES("by the client", 0),
+
   COMPILER_CORES("JIT compiler", 2),
   STOLEN_CORES("stolen", 2),
   FOREIGN_CORES("other programs", 2),
@@ -42,8 +28,7 @@ public enum Metric {
   CLEANING_SHARE("share while cleaning", 2),
   CLEANING_SECONDS("seconds of cleaning", 1),
   MEBIBYTES_PER_SECOND("MiB/s", 1),
-  /** Mean CPU time of a server's process until the first command of the cluster is applied. */
-  START_CPU_SECONDS("CPU s of a server", 2),
+
   /** The duration of a catch-up or a backup, which is the sum of the following stages. */
   SECONDS("seconds", 2),
   CAPTURE_SECONDS("s until the first bytes arrive", 2),

@@ -10,15 +10,6 @@ import java.util.stream.Stream;
 
 /** The samples of one part as Markdown. A figure is the median of the kept rounds. */
 public final class Report {
-  /** The columns of a table. */
-  public enum Layout {
-    THROUGHPUT,
-    LATENCY,
-    HEDGING,
-    COUNTS,
-    /** A column for each candidate, and a row for each figure of each load. */
-    SIDE_BY_SIDE
-  }
 
   /** Explains the tables and the notes of all parts. */
   public static final String LEGEND = """
@@ -26,6 +17,7 @@ public final class Report {
       - A ratio is the median of the ratios within each round, so it can differ from the ratio of two figures.
       - "256 B x 16" is a load of 16 commands in flight, each of 256 bytes.
       - "256 B at 1000/s" is an open loop. Its latencies count from the time at which a command was due.
+      - "3 x 16 threads" is a load of 16 threads on each server, which wait for their results.
       - "control" is a second cluster equal to the first candidate. Its ratio to that one shows the noise.
       - "CPU us" is the CPU time of servers and load generators for each request, in microseconds.
       - "syncs/s" counts the syncs of the three logs of Quorate together. "disk alone" shows what the disk does without a library.
@@ -42,7 +34,6 @@ public final class Report {
       Metric.CLEANING_SHARE,
       Metric.CLEANING_SECONDS,
       Metric.MEBIBYTES_PER_SECOND,
-      Metric.START_CPU_SECONDS,
       Metric.SECONDS,
       Metric.CAPTURE_SECONDS,
       Metric.TRANSFER_SECONDS,
@@ -64,68 +55,9 @@ public final class Report {
     this.comparisons = Comparison.of(samples);
   }
 
-  public String toMarkdown(Layout layout) {
-    Table table = switch (layout) {
-      case THROUGHPUT ->
-        details(
-            Metric.RATE,
-            List.of(Metric.RATE, Metric.P50_MILLIS, Metric.P99_MILLIS, Metric.CPU_MICROS));
-      case SIDE_BY_SIDE -> sideBySide();
-      case LATENCY -> latencies();
-      case HEDGING ->
-        details(
-            Metric.P99_MILLIS,
-            List.of(Metric.P50_MILLIS, Metric.P99_MILLIS, Metric.MAX_MILLIS, Metric.P99_IN_DELAYS));
-      case COUNTS ->
-        details(
-            Metric.CPU_MICROS,
-            List.of(
-                Metric.WAKE_UPS,
-                Metric.WAKINGS,
-                Metric.SYSTEM_CALLS,
-                Metric.FUTEX_CALLS,
-                Metric.SYNCS,
-                Metric.BYTES,
-                Metric.SERVER_BYTES,
-                Metric.CLIENT_BYTES,
-                Metric.CPU_MICROS,
-                Metric.RATE));
-    };
-    boolean hasPeers = layout != Layout.SIDE_BY_SIDE && samples.stream().anyMatch(Sample::isPeer);
-    return (hasPeers ? besidePeers() + "\n" : "") + table + "\n" + conditions();
-  }
-
-  private Table besidePeers() {
-    Table table = new Table(List.of(
-        "bytes x in flight", "requests/s", "best peer", "its requests/s", "ratio", Sample.CONTROL));
-    for (Comparison comparison : comparisons) {
-      String quorate = comparison.candidates().get(0);
-      String peer = comparison.bestPeer().orElse("");
-      table.add(List.of(
-          comparison.load(),
-          median(comparison, quorate, Metric.RATE),
-          peer,
-          median(comparison, peer, Metric.RATE),
-          comparison.ratios(quorate, peer, Metric.RATE).withRange(),
-          comparison.ratios(Sample.CONTROL, quorate, Metric.RATE).withRange()));
-    }
-    return table;
-  }
-
-  private Table details(Metric compared, List<Metric> metrics) {
-    List<String> header = new ArrayList<>(List.of("load", "candidate"));
-    metrics.forEach(metric -> header.add(metric.title()));
-    header.add("ratio of " + compared.title());
-    Table table = new Table(header);
-    for (Comparison comparison : comparisons) {
-      for (String candidate : comparison.candidates()) {
-        List<String> row = new ArrayList<>(List.of(comparison.load(), candidate));
-        metrics.forEach(metric -> row.add(median(comparison, candidate, metric)));
-        row.add(ratio(comparison, candidate, compared));
-        table.add(row);
-      }
-    }
-    return table;
+  /** Returns a column for each candidate, and a row for each figure of each load. */
+  public String toMarkdown() {
+    return sideBySide() + "\n" + conditions();
   }
 
   private Table sideBySide() {
@@ -138,7 +70,8 @@ public final class Report {
     Table table = new Table(header);
     for (Comparison comparison : comparisons) {
       for (Metric metric : ROWS) {
-        if (comparison.figures(first, metric).count() > 0) {
+        if (all.stream()
+            .anyMatch(candidate -> comparison.figures(candidate, metric).count() > 0)) {
           List<String> row = new ArrayList<>(List.of(comparison.load(), metric.title()));
           all.forEach(candidate -> row.add(median(comparison, candidate, metric)));
           others.forEach(
@@ -150,46 +83,11 @@ public final class Report {
     return table;
   }
 
-  /** Shows the worst round too, because a median hides a stall that is rare. */
-  private Table latencies() {
-    Table table = new Table(List.of(
-        "load", "candidate", "p50 ms", "p99 ms", "worst p99 ms", "ratio of p99", "snapshots"));
-    for (Comparison comparison : comparisons) {
-      for (String candidate : comparison.candidates()) {
-        Figures snapshots = comparison.figures(candidate, Metric.SNAPSHOTS);
-        table.add(List.of(
-            comparison.load(),
-            candidate,
-            median(comparison, candidate, Metric.P50_MILLIS),
-            median(comparison, candidate, Metric.P99_MILLIS),
-            Metric.P99_MILLIS.format(
-                comparison.figures(candidate, Metric.P99_MILLIS).max()),
-            ratio(comparison, candidate, Metric.P99_MILLIS),
-            snapshots.sum() == 0
-                ? "none"
-                : String.format(
-                    Locale.ROOT,
-                    "%.0f (%.0f..%.0f in a round)",
-                    snapshots.sum(),
-                    snapshots.min(),
-                    snapshots.max())));
-      }
-    }
-    return table;
-  }
-
   private static String median(Comparison comparison, String candidate, Metric metric) {
     Figures figures = comparison.figures(candidate, metric);
     return metric == Metric.SECONDS || metric == Metric.PAUSE_SECONDS
         ? figures.withRange()
         : metric.format(figures.median());
-  }
-
-  private static String ratio(Comparison comparison, String candidate, Metric metric) {
-    String baseline = comparison.baseline(candidate);
-    return !comparison.candidates().contains(baseline)
-        ? ""
-        : comparison.ratios(candidate, baseline, metric).withRange() + " to " + baseline;
   }
 
   private String conditions() {
@@ -205,7 +103,7 @@ public final class Report {
         """
         - Rounds: %d kept, %d discarded. Kept although disturbed: %d.
         - Cores in the kept slices: %s.
-        - Failed requests: %.0f. Slices whose background work outlasted the wait: %.0f.
+        - Failed requests and turns: %.0f. Slices whose background work outlasted the wait: %.0f.
         """,
         keptRounds.size(),
         rounds(samples).size() - keptRounds.size(),

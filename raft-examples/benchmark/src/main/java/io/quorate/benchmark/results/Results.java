@@ -2,7 +2,6 @@
 package io.quorate.benchmark.results;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -17,8 +16,7 @@ import java.util.stream.Stream;
  */
 public record Results(List<String> notes, List<Sample> samples) {
   private static final String NOTE = "# ";
-  private static final List<String> KEYS =
-      List.of("part", "load", "round", "candidate", "baseline", "peer", "kept");
+  private static final List<String> KEYS = List.of("part", "load", "round", "candidate", "kept");
 
   public Results plus(Results more) {
     return new Results(
@@ -45,8 +43,6 @@ public record Results(List<String> notes, List<Sample> samples) {
         sample.load(),
         Integer.toString(sample.round()),
         sample.candidate(),
-        sample.baseline(),
-        Boolean.toString(sample.isPeer()),
         Boolean.toString(sample.isKept())));
     for (Metric metric : Metric.values()) {
       double value = sample.get(metric);
@@ -69,8 +65,8 @@ public record Results(List<String> notes, List<Sample> samples) {
         .filter(line -> !line.startsWith(NOTE) && !line.isBlank())
         .map(line -> List.of(line.split(",", -1)))
         .toList();
-    if (rows.isEmpty() || Collections.indexOfSubList(rows.get(0), KEYS) != 0) {
-      throw new IllegalArgumentException("the header must begin with " + String.join(",", KEYS));
+    if (rows.isEmpty() || !rows.get(0).containsAll(KEYS)) {
+      throw new IllegalArgumentException("the header must contain " + String.join(",", KEYS));
     }
     return new Results(
         notes, rows.stream().skip(1).map(row -> sample(rows.get(0), row)).toList());
@@ -88,18 +84,17 @@ public record Results(List<String> notes, List<Sample> samples) {
         figures.put(metric, Double.valueOf(row.get(column)));
       }
     }
+    List<String> keys = KEYS.stream().map(header::indexOf).map(row::get).toList();
     return new Sample(
-        row.get(0),
-        row.get(1),
-        Integer.parseInt(row.get(2)),
-        row.get(3),
-        row.get(4),
-        Boolean.parseBoolean(row.get(5)),
-        Boolean.parseBoolean(row.get(6)),
+        keys.get(0),
+        keys.get(1),
+        Integer.parseInt(keys.get(2)),
+        keys.get(3),
+        Boolean.parseBoolean(keys.get(4)),
         figures);
   }
 
-  /** Returns the number of requests that failed, also in discarded rounds. */
+  /** Returns the number of requests and turns that failed, also in discarded rounds. */
   public long failed() {
     return Math.round(Metric.FAILED.figures(samples).sum());
   }

@@ -56,6 +56,7 @@ public final class RoundSelection {
   private static double disturbance(List<Sample> round) {
     return round.stream()
         .mapToDouble(sample -> sample.get(Metric.STOLEN_CORES) + sample.get(Metric.FOREIGN_CORES))
+        .filter(cores -> !Double.isNaN(cores)) // A failed turn has no figures.
         .max()
         .orElse(0);
   }

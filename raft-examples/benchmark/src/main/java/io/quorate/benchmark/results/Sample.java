@@ -6,8 +6,6 @@ import java.util.Map;
 /**
  * The figures of one candidate in one round.
  *
- * @param baseline candidate to which the ratios of this one refer, or an empty text
- * @param isPeer whether the library is not Quorate
  * @param isKept whether the round counts
  */
 public record Sample(
@@ -15,11 +13,10 @@ public record Sample(
     String load,
     int round,
     String candidate,
-    String baseline,
-    boolean isPeer,
+
     boolean isKept,
     Map<Metric, Double> figures) {
-  /** The name of the candidate that equals its baseline. */
+  /** The name of the candidate that equals the first one. */
   public static final String CONTROL = "control";
 
   /** Returns a figure, or NaN if it was not measured. */
@@ -28,6 +25,6 @@ public record Sample(
   }
 
   Sample discarded() {
-    return new Sample(part, load, round, candidate, baseline, isPeer, false, figures);
+    return new Sample(part, load, round, candidate, false, figures);
   }
 }

@@ -4,10 +4,6 @@ package io.quorate.benchmark.results;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
-import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 
 class ReportTest {
@@ -30,22 +26,9 @@ class ReportTest {
   private final Report report = new Report(RESULTS.samples());
 
   @Test
-  void aRatioIsTheMedianOfTheRatiosWithinTheKeptRounds() {
-    assertThat(report.toMarkdown(Report.Layout.THROUGHPUT))
-        .contains("| 16 B x 1 | 450 | a<b | 200 | 2.50 (2.00..3.00) | 1.00 (0.90..1.10) |");
-  }
-
-  @Test
   void disturbancesAreReported() {
-    assertThat(report.toMarkdown(Report.Layout.THROUGHPUT))
+    assertThat(report.toMarkdown())
         .contains("2 kept, 1 discarded. Kept although disturbed: 1.", "stolen 0.00 (0.00..0.50)");
-  }
-
-  @Test
-  void aLatencyWithoutSnapshotsIsVisibleAsSuch() {
-    assertThat(report.toMarkdown(Report.Layout.LATENCY))
-        .contains("| Quorate |  | 1.00 | 1.00 |  | none |")
-        .contains("| 3.00 | 4.00 | 3.00 (2.00..4.00) to Quorate | 2 (0..2 in a round) |");
   }
 
   @Test
@@ -61,27 +44,8 @@ class ReportTest {
   }
 
   @Test
-  void thePlotNamesItsScalesAndItsOrigin() {
-    Results results = new Results(
-        List.of("commit: abc", "machine: " + "many cores, ".repeat(20) + "JDK 17", "started: now"),
-        RESULTS.samples());
-    assertThat(Plot.toSvg("title", results))
-        .contains("its own scale", "commit: abc", "machine: many cores", "JDK 17")
-        .doesNotContain("started");
-  }
-
-  @Test
-  void thePlotIsXmlWithABarForEachCandidate() throws Exception {
-    byte[] svg = Plot.toSvg("title", RESULTS).getBytes(StandardCharsets.UTF_8);
-    var document = DocumentBuilderFactory.newInstance()
-        .newDocumentBuilder()
-        .parse(new ByteArrayInputStream(svg));
-    assertThat(document.getElementsByTagName("path").getLength()).isEqualTo(4);
-  }
-
-  @Test
-  void sideBySideDividesTheFirstCandidateByEachOtherOne() {
-    assertThat(report.toMarkdown(Report.Layout.SIDE_BY_SIDE))
+  void aRatioIsTheMedianOfTheRatiosWithinTheKeptRounds() {
+    assertThat(report.toMarkdown())
         .contains("| Quorate / a<b |", "| requests/s | 450 | 435 | 15 | 200 |", "2.50 (2.00..3.00)")
         .doesNotContain("p50");
   }

@@ -20,7 +20,7 @@ class RoundSelectionTest {
   private Sample sample(String candidate, double stolen, double foreign) {
     Map<Metric, Double> figures =
         Map.of(Metric.STOLEN_CORES, stolen, Metric.FOREIGN_CORES, foreign);
-    return new Sample("part", "load", rounds, candidate, "", false, true, figures);
+    return new Sample("part", "load", rounds, candidate, true, figures);
   }
 
   private List<Integer> keptRounds() {
