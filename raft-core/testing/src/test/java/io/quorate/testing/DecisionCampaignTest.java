@@ -53,7 +53,7 @@ class DecisionCampaignTest {
       int changeAt = random.nextInt(2);
       for (int step = 0; step < 2; step++) {
         if (step == changeAt) {
-          switch (random.nextInt(4)) {
+          switch (random.nextInt(6)) {
             case 0 -> requests.add(cluster.node(leader).transferLeadership(follower));
             case 1 -> cluster.node(leader).stepDown();
             case 2 -> cluster.cut(follower, leader);
@@ -64,14 +64,14 @@ class DecisionCampaignTest {
         }
         cluster.advance(Duration.ofNanos(random.nextLong(8_000_000)));
       }
-      boolean returnsEarly = random.nextBoolean();
+      boolean returnsEarly = random.nextInt(4) > 0;
       if (returnsEarly) {
         cluster.restart(absent); // Its vote lets a successor replace the decision.
       }
       for (int round = 0; round < 20; round++) {
         cluster.advance(Duration.ofMillis(random.nextInt(1000)));
         failing.forEach(server -> decide(cluster, server, index, random));
-        if (random.nextInt(8) == 0) {
+        if (random.nextInt(20) == 0) {
           cluster.heal();
         }
       }
