@@ -20,6 +20,7 @@
     <forkCount>1</forkCount>
     <!-- The profiles below add the tests on Boot 4. -->
     <boot-4.phase>none</boot-4.phase>
+    <boot-4.excludedGroups>${excludedGroups}</boot-4.excludedGroups>
   </properties>
 
   <dependencyManagement>
@@ -210,6 +211,7 @@
             </goals>
             <configuration>
               <reportNameSuffix>boot-4</reportNameSuffix>
+              <excludedGroups>${boot-4.excludedGroups}</excludedGroups>
               <classpathDependencyExcludes>
                 <exclude>org.slf4j:slf4j-simple</exclude>
                 <exclude>org.springframework:*</exclude>

@@ -12,6 +12,9 @@ final class AllocationSearch {
   /** Number of runs in a row without a new place that end a scene. Threads vary its path. */
   private static final int IDLE_RUNS = 10;
 
+  /** Number of places that end a scene early, provided that one of them is in the JDK. */
+  private static final int PLACES = Integer.getInteger("memory.places", Integer.MAX_VALUE);
+
   private interface Scene {
     void play(Shortage shortage) throws IOException;
   }
@@ -49,7 +52,7 @@ final class AllocationSearch {
     Set<List<String>> tried = new HashSet<>();
     scene.play(new Shortage(tried, 0)); // loads the classes
     int idleRuns = 0;
-    while (idleRuns < IDLE_RUNS) {
+    while (idleRuns < IDLE_RUNS && (tried.size() < PLACES || !includesJdk(tried))) {
       Shortage shortage = new Shortage(tried, failures);
       try {
         scene.play(shortage);
@@ -65,8 +68,12 @@ final class AllocationSearch {
     }
     System.out.println(name + ": " + tried.size() + " places");
     // The JVM ignores an agent that cannot read its class files.
-    if (tried.stream().noneMatch(place -> place.get(0).startsWith("java.util."))) {
+    if (!includesJdk(tried)) {
       throw new AssertionError("no allocation of the JDK has failed: ASM may be too old for it");
     }
+  }
+
+  private static boolean includesJdk(Set<List<String>> places) {
+    return places.stream().anyMatch(place -> place.get(0).startsWith("java.util."));
   }
 }

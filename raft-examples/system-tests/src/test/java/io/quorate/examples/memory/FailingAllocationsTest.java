@@ -36,6 +36,7 @@ final class FailingAllocationsTest {
         "-XX:TieredStopAtLevel=1", // C2 has its own code for Arrays.copyOf.
         "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider",
         "-Dmemory.depth=" + System.getProperty("memory.depth", "1"),
+        "-Dmemory.places=" + Integer.getInteger("memory.places", Integer.MAX_VALUE),
         AllocationSearch.class.getName(),
         part,
         System.getProperty("memory.failures", "2"));
