@@ -108,10 +108,14 @@
     <fuzz.first>1</fuzz.first>
     <!-- Many tests wait for timeouts and for other processes. They reserve their ports. -->
     <forkCount>3</forkCount>
+    <!-- For modules whose quick tests take less time than the start of further JVMs. -->
+    <small.forkCount>1</small.forkCount>
     <!-- Most tests end before the optimizing compiler pays off. -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
     <!-- For the other tests. With less inlining, that compiler leaves more of a small machine to them. -->
     <test.optimizer>-XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:MaxInlineLevel=9</test.optimizer>
+    <!-- For raft-testing, whose tests are only short in the default build. -->
+    <campaign.compiler>-XX:TieredStopAtLevel=1</campaign.compiler>
     <test.collector/>
     <!-- Further options for the JVMs of the tests. .ci/run sets them. -->
     <test.jvm/>
@@ -685,6 +689,19 @@
     </profile>
 
     <profile>
+      <!-- Page faults are slow on virtual machines. .mvn/jvm.config has the same option for Maven. -->
+      <id>huge-pages</id>
+      <activation>
+        <file>
+          <exists>/sys/kernel/mm/transparent_hugepage/enabled</exists>
+        </file>
+      </activation>
+      <properties>
+        <test.jvm>-XX:+UseTransparentHugePages</test.jvm>
+      </properties>
+    </profile>
+
+    <profile>
       <id>jdk-21-and-later</id>
       <activation>
         <jdk>[21,)</jdk>
@@ -701,6 +718,8 @@
       <id>slow</id>
       <properties>
         <excludedGroups>thorough</excludedGroups>
+        <campaign.compiler>${test.optimizer}</campaign.compiler>
+        <small.forkCount>3</small.forkCount>
       </properties>
     </profile>
 
@@ -714,6 +733,7 @@
       </activation>
       <properties>
         <excludedGroups/>
+        <campaign.compiler>${test.optimizer}</campaign.compiler>
       </properties>
     </profile>
 
@@ -754,7 +774,9 @@
         <excludedGroups/>
         <jqwik.tries>1000</jqwik.tries>
         <fuzz.seconds>5</fuzz.seconds>
+        <small.forkCount>3</small.forkCount>
         <test.compiler>${test.optimizer}</test.compiler>
+        <campaign.compiler>${test.optimizer}</campaign.compiler>
       </properties>
       <build>
         <plugins>

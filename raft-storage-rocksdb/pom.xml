@@ -14,6 +14,10 @@
   <name>Quorate RocksDB Storage</name>
   <description>Log storage for Quorate in RocksDB.</description>
 
+  <properties>
+    <forkCount>${small.forkCount}</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>

@@ -15,6 +15,10 @@
   <name>Quorate Micrometer</name>
   <description>Metrics of Quorate for Micrometer.</description>
 
+  <properties>
+    <forkCount>${small.forkCount}</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>

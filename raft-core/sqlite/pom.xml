@@ -15,6 +15,10 @@
   <name>Quorate SQLite</name>
   <description>A replicated SQLite database as a state machine of Quorate.</description>
 
+  <properties>
+    <forkCount>${small.forkCount}</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>

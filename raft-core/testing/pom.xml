@@ -16,8 +16,7 @@
   <description>Test tools for Quorate: clusters in virtual time, simulated faults, contracts of plug points.</description>
 
   <properties>
-    <!-- The simulation and the model checker run long enough for the optimizing compiler. -->
-    <test.compiler>${test.optimizer}</test.compiler>
+    <test.compiler>${campaign.compiler}</test.compiler>
     <!-- These tests allocate much, and hardly wait. -->
     <test.collector>-XX:+UseParallelGC</test.collector>
     <forkCount>2</forkCount>

@@ -22,9 +22,11 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three threads share a session, and the network reorders attempts and loses answers. */
+@Tag("slow")
 class BlockedSendersTest {
   private static final long MILLI = 1_000_000;
   private static final int COMMANDS = 20;

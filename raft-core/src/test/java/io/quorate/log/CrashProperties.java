@@ -17,8 +17,10 @@ import java.util.SplittableRandom;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Label;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 /** The real format on a disk that fails. */
+@Tag("slow")
 class CrashProperties {
   private static final int STEPS = 50;
 

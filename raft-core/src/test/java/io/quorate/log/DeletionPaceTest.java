@@ -7,9 +7,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A snapshot that frees many segments at once. */
+@Tag("slow")
 class DeletionPaceTest {
   private static final int SEGMENT = 8 << 10;
 

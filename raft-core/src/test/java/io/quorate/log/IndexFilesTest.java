@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The index files make reads cheap, and nothing else depends on them. */
+@Tag("slow")
 class IndexFilesTest {
   private static final int GROUPS = 10;
   private static final SegmentSize SIZE = new SegmentSize(32 << 10, true);
@@ -50,7 +51,6 @@ class IndexFilesTest {
   }
 
   @Test
-  @Tag("slow")
   @DisplayName("whichever byte of an index file is damaged, all entries are right")
   void damage() throws IOException {
     String name = indexed().get(0).indexFile();

@@ -14,9 +14,11 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A log with so little memory that it writes its index files in parts. */
+@Tag("slow")
 class IndexPartsTest {
   private static final SegmentSize SIZE = new SegmentSize(64 << 10, true);
   private static final List<GroupId> GROUPS =

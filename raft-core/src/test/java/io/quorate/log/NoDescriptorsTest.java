@@ -15,9 +15,11 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A log in a process that has no free file descriptors. */
+@Tag("slow")
 class NoDescriptorsTest {
   private static final int SEGMENT_BYTES = 4 << 10;
   private static final GroupId IDLE = new GroupId(1);

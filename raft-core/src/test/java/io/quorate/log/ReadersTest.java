@@ -24,11 +24,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads entries while other threads truncate them and overwrite their files. */
+@Tag("slow")
 class ReadersTest {
   private static final int SEGMENT_BYTES = 16 << 10;
   private static final int WRITES = 1_500;

@@ -28,10 +28,12 @@ import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Damage in segments that are not read when the log is opened. */
+@Tag("slow")
 class SegmentVerifierTest {
   private static final int SEGMENT_BYTES = 2_048;
   private static final int LAST = 100;

@@ -22,10 +22,12 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The files that a log needs while it grows and loses its first entries. */
+@Tag("slow")
 class SegmentsTest {
   private static final int SEGMENT_BYTES = 4_096;
 

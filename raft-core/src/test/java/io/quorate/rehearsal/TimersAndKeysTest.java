@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A rehearsal of a log with timers and idempotency keys reaches the states of its server. */
+@Tag("slow")
 class TimersAndKeysTest {
   /** A command sets a timer so many milliseconds later. The state is a hash of all calls. */
   static final class Clockwork implements TimedStateMachine<String, Long> {

@@ -41,11 +41,13 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs a whole node step by step. Checks which outcomes its users get, and when they get them. */
+@Tag("slow")
 class RaftNodeImplTest {
   private static final String[] WORKERS = {"loop", "log-writer", "apply", "events", "log-reader"};
 

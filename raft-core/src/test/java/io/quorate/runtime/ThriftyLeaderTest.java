@@ -20,9 +20,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Thrifty replication on real threads. No heartbeat comes that could make up for a lost alarm. */
+@Tag("slow")
 class ThriftyLeaderTest {
   private static final List<NodeId> VOTERS =
       List.of(NodeId.of("a"), NodeId.of("b"), NodeId.of("c"));

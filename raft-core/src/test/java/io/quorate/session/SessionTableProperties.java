@@ -23,9 +23,11 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Label;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.Tuple;
 
 /** Compares the table of sessions with a model that forgets nothing. */
+@Tag("slow")
 class SessionTableProperties {
   /** A description of a log entry. */
   private sealed interface Step {}

@@ -13,12 +13,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that the manual's commands can be pasted into bash, and into zsh, the shell of macOS. */
+@Tag("slow")
 class ShellCommandsTest {
   private static final Pattern COMMAND = Pattern.compile(
       "(?m)^ *(mvn|java|quorate|examples|curl|openssl|kubectl|git|for|\\.ci/\\S+|[A-Za-z]+=\\S+)( |$)");

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads, snapshots and imports. */
+@Tag("slow")
 class FilesTest extends WithDatabase {
   @Test
   void aReadSeesOneCommittedStateBesideCommands() throws Exception {

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.sqlite.SQLiteConnection;
 
 /** A command takes effect as a whole or not at all, and leaves the others in its batch alone. */
+@Tag("slow")
 class TransactionTest extends WithDatabase {
   @Test
   void aViolationUndoesTheCommandAndIsAResult() {
@@ -178,7 +179,6 @@ class TransactionTest extends WithDatabase {
   }
 
   @Test
-  @Tag("slow")
   void jdbiWorksInside() throws Exception {
     SqliteStateMachine.Read<Long> insert = sql -> Jdbi.create(sql).inTransaction(handle -> {
       handle
@@ -201,7 +201,6 @@ class TransactionTest extends WithDatabase {
   }
 
   @Test
-  @Tag("slow")
   void jooqWorksInside() {
     System.setProperty("org.jooq.no-logo", "true");
     SqliteStateMachine.Read<Object> insert = sql -> DSL.using(sql, SQLDialect.SQLITE)

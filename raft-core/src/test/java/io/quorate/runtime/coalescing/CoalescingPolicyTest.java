@@ -33,12 +33,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A server that follows b in many groups. The tests look at the first group. */
+@Tag("slow")
 class CoalescingPolicyTest {
   private static final int MANY = 16;
   private static final long MILLI = Duration.ofMillis(1).toNanos();

@@ -19,9 +19,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Repeats one story, and each time closes the node in another call of its state machine. */
+@Tag("slow")
 class CloseAtEveryCallTest {
   private static final long INDEX_OF_BAD = 5;
 

@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A lone seed starts on a database that has rows already, and a second server joins. */
+@Tag("slow")
 class ExistingRowsTest {
   private static final NodeId A = NodeId.of("a");
   private static final NodeId B = NodeId.of("b");
@@ -158,7 +159,6 @@ class ExistingRowsTest {
   }
 
   @ParameterizedTest
-  @Tag("slow")
   @CsvSource({"0, 0", "1000, 5000"})
   @DisplayName("a log that is whole only for the change feed never replaces the snapshot")
   void longLog(long trailingEntries, long everyBytes) throws IOException {
@@ -176,7 +176,6 @@ class ExistingRowsTest {
   }
 
   @Test
-  @Tag("slow")
   @DisplayName("a server that refuses every snapshot becomes a voter before the change is given up")
   void refusingVoter() throws IOException {
     config = config.toBuilder()

@@ -20,10 +20,12 @@ import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The events in a recording of the JDK's flight recorder. */
+@Tag("slow")
 class FlightEventsTest {
   @Test
   @DisplayName("a recording contains each kind of event, with its figures")

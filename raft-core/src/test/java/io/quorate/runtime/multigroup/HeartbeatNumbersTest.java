@@ -18,9 +18,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two servers tell each other which replicas they run, although one of them forgets the other. */
+@Tag("slow")
 class HeartbeatNumbersTest {
   private static final GroupId FIRST = new GroupId(1);
   private static final GroupId SECOND = new GroupId(2);

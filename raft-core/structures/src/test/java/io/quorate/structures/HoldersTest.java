@@ -12,9 +12,11 @@ import io.quorate.structures.state.Command;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What others learn about holders, and the renewals of many handles, in virtual time. */
+@Tag("slow")
 class HoldersTest {
   private final VirtualProcess process = new VirtualProcess();
   private final Structures structures = process.structures;

@@ -10,11 +10,13 @@ import io.quorate.structures.state.Limits;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Writes over several keys and reads of prefixes, in virtual time. */
+@Tag("slow")
 class MapTransactionTest {
   private final VirtualProcess process = new VirtualProcess();
   private final ReplicatedMap<String> map = process.structures.map("m");

@@ -10,10 +10,12 @@ import io.quorate.structures.request.Failures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A release on a server at its limit, with real threads and sockets. */
+@Tag("slow")
 class OverloadTest {
   @ParameterizedTest
   @EnumSource(Site.Place.class)

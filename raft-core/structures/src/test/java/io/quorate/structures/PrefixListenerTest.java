@@ -9,9 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The listener of a map or a prefix, in virtual time. */
+@Tag("slow")
 class PrefixListenerTest {
   private final VirtualProcess process = new VirtualProcess();
   private final ReplicatedMap<String> map = process.structures.map("m");

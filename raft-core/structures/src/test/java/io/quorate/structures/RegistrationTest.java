@@ -10,11 +10,13 @@ import io.quorate.structures.state.LockName;
 import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Entries that keep themselves alive, in virtual time. */
+@Tag("slow")
 class RegistrationTest {
   private static final Duration LEASE = Structures.DEFAULT_LEASE;
 

@@ -19,12 +19,14 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.NullSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What many listeners of one process cost, in virtual time. */
+@Tag("slow")
 class SharedListenersTest {
   private static final Duration SECOND = Duration.ofSeconds(1);
 

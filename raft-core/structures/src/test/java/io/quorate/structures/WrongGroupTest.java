@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A remote client writes only after it knows that its group runs the structures. */
+@Tag("slow")
 class WrongGroupTest {
   private static final NodeId SELF = NodeId.of("n1");
 
@@ -97,7 +98,6 @@ class WrongGroupTest {
   }
 
   @Test
-  @Tag("slow")
   void theCheckIsRepeatedAfterAFailureAndForAnotherCluster() throws IOException {
     AtomicCounter counter = connect(client -> {}).counter("c");
     for (int round = 0; round < 2; round++) {

@@ -25,6 +25,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class ApplicationClusterTest {
   private static final NodeId N1 = NodeId.of("n1");
   private static final NodeId N2 = NodeId.of("n2");
@@ -61,7 +62,6 @@ class ApplicationClusterTest {
   }
 
   @Test
-  @Tag("slow")
   void twoGroupsSurviveACrashAWipeAndAPartition() throws IOException {
     Path directory;
     try (var cluster = ApplicationCluster.start(3, App::start)) {
@@ -92,7 +92,6 @@ class ApplicationClusterTest {
   }
 
   @Test
-  @Tag("slow")
   void startUpCodeAndServicesMayBlock() {
     Set<NodeId> served = ConcurrentHashMap.newKeySet();
     try (var cluster = ApplicationCluster.start(3, test -> {

@@ -23,11 +23,13 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The change feed of a cluster, compared with the commands that its state machines applied. */
+@Tag("slow")
 class ChangesTest {
   /** Keeps a line for each applied command, also in snapshots. Cannot apply bad commands. */
   private static final class Journal implements StateMachine<String, String> {

@@ -9,9 +9,11 @@ import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
 import io.quorate.StateMachine;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Every command that the cluster has applied can be read from the change feed. */
+@Tag("slow")
 class CompleteFeedTest {
   private static TestCluster<String, Integer, StateMachine<String, Integer>> start(
       RaftConfig config) {

@@ -25,9 +25,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three servers whose states are in databases. */
+@Tag("slow")
 class DatabaseClusterTest {
   private static final Duration LONG = Duration.ofMinutes(1);
 

@@ -10,12 +10,14 @@ import io.quorate.model.NodeId;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The change feed of a database while its members change. */
+@Tag("slow")
 class FeedHistoryTest {
   private static final int COMMANDS = 30;
 

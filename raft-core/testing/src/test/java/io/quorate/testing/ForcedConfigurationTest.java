@@ -10,9 +10,11 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two of five servers continue with a forced configuration. The others may still be running. */
+@Tag("slow")
 class ForcedConfigurationTest {
   private final TestCluster<Long, Long, Sum> cluster =
       TestCluster.start(5, 11, Sum::correct, Codec.int64());

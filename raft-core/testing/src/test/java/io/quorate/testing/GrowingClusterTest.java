@@ -26,11 +26,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Changes of membership, snapshots, leadership transfers and reads, in virtual time. */
+@Tag("slow")
 class GrowingClusterTest {
   /** A sum with snapshots. */
   private static final class Counter implements StateMachine<Long, Long> {

@@ -14,12 +14,14 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A leader sends the files of a checkpoint, which takes ten seconds of virtual time. */
+@Tag("slow")
 class KeptCapturesTest {
   private final Path home;
   private final TestCluster<Long, Long, FileCounter> cluster;

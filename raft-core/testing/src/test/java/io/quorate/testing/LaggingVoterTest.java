@@ -10,10 +10,12 @@ import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The loss of a leader whose last entry only one follower has, as with thrifty replication. */
+@Tag("slow")
 class LaggingVoterTest {
   @ParameterizedTest(name = "leases: {0}")
   @ValueSource(booleans = {false, true})

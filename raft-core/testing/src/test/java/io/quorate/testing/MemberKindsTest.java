@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The table of docs/operate/membership.md: each promise with each kind of member. n1 leads, and the
  * member is n3, or n4 if it is a learner.
  */
+@Tag("slow")
 class MemberKindsTest {
   private static final NodeId N4 = NodeId.of("n4");
 

@@ -12,9 +12,11 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Replays and catch-ups of commands whose times lie far apart, in virtual time. */
+@Tag("slow")
 class OldEntriesTest {
   private static final int COMMANDS = 150;
   private static final int STORED_DIGESTS = 64;

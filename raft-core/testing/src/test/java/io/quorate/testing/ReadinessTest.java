@@ -16,11 +16,13 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The health of servers that nobody has asked before. n1 leads at first. */
+@Tag("slow")
 class ReadinessTest {
   private static final List<NodeId> ALL = List.of(N1, N2, N3);
 

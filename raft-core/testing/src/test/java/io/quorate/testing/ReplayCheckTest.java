@@ -31,11 +31,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Servers in virtual time that restart with another release. n1 leads at first. */
+@Tag("slow")
 class ReplayCheckTest {
   private static final List<NodeId> ALL = List.of(N1, N2, N3);
   private static final long LARGE = 1000;

@@ -18,12 +18,14 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The snapshots of a single server that restarts. */
+@Tag("slow")
 class RestartedStateTest {
   private static final NodeId SELF = NodeId.of("n1");
 

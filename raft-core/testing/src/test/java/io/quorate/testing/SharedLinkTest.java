@@ -32,9 +32,11 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Many groups that fill a slow link together, although each sends little. n1 leads them all. */
+@Tag("slow")
 class SharedLinkTest {
   private static final int GROUPS = 40;
   private static final int COMMAND_BYTES = 32_000;

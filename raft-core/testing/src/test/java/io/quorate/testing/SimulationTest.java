@@ -33,6 +33,13 @@ class SimulationTest {
   }
 
   @Test
+  @DisplayName("the first seed passes, as the sample of the default build")
+  void firstSeed() {
+    run(1).requireNoFailures();
+  }
+
+  @Test
+  @Tag("slow")
   @DisplayName("no seed fails, all histories are checked, and all kinds of faults occur")
   void allSeeds() {
     List<SimulationReport> reports =

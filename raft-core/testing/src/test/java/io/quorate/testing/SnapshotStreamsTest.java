@@ -17,9 +17,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Transfers of large snapshots with a limited speed. */
+@Tag("slow")
 class SnapshotStreamsTest {
   private static final int HUNDRED_KB = 100_000;
 

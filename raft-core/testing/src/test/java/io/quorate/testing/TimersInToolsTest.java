@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The test tools run timers, watches and keys in virtual time, and find faults of timers. */
+@Tag("slow")
 final class TimersInToolsTest {
   private static final Duration HOUR = Duration.ofHours(1);
   private static final long SEED = SimulationFindsHooksTest.SEED;
@@ -81,7 +82,6 @@ final class TimersInToolsTest {
   }
 
   @Test
-  @Tag("slow")
   void correctTimersPassTheSimulation() {
     for (var simulation : List.of(
         Simulation.of(new Alarms.Clients<>(Alarms::new)),
@@ -110,7 +110,6 @@ final class TimersInToolsTest {
   }
 
   @Test
-  @Tag("slow")
   void theSimulationFindsADeadlineThatRestoreForgets() {
     assertThat(failureOf(() -> new Alarms() {
           @Override

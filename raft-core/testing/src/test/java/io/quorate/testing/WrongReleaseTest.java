@@ -10,9 +10,11 @@ import io.quorate.model.NodeId;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Servers that start with a release that cannot apply the commands in the log. */
+@Tag("slow")
 class WrongReleaseTest {
   /** The servers start with the wrong release. */
   private boolean isWrong;

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The store under the test tools, with real files. */
+@Tag("slow")
 class TestToolsTest {
   @TestFactory
   Stream<DynamicTest> rocksDbKeepsTheContract() {
@@ -75,7 +76,6 @@ class TestToolsTest {
 
   /** {@code -Dseeds=100} runs more, and {@code -Dfirst} sets the first one. */
   @Test
-  @Tag("slow")
   @DisplayName("RocksDB passes the simulation")
   void simulation() throws ReflectiveOperationException {
     long first = Long.getLong("first", 1);

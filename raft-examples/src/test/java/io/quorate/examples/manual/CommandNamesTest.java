@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
@@ -22,6 +23,7 @@ import picocli.CommandLine;
  * Checks the names in every command of the manual, also in those that {@link GuideCommandsTest}
  * cannot run and in those within sentences and tables.
  */
+@Tag("slow")
 class CommandNamesTest {
   /** A command in a transcript, which also shows its output. */
   private static final Pattern PROMPT = Pattern.compile("(?m)^ *\\$ (.+)");

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** The promise of the program {@code quorate} for a server with several groups. */
 @Isolated("replaces the standard streams")
 @Timeout(120)
+@Tag("slow")
 class GroupCommandsTest {
   private static final String MODULE = "raft-transport-netty/cli";
 
@@ -48,7 +49,6 @@ class GroupCommandsTest {
   private Path directory;
 
   @Test
-  @Tag("slow")
   @DisplayName("the commands for all groups keep their JSON keys and exit codes")
   void keepsTheOutput(@TempDir Path backups) throws IOException {
     String address = LoopbackPorts.reserveAddress();

@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** The promise of the programs in {@code raft-testing}. */
 @Isolated("replaces the standard streams")
+@Tag("slow")
 class TestToolsTest {
   private static final Pattern FLAG = Pattern.compile("--[a-z][a-z-]*");
   private static final String WRONG = "--no-such-flag";

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.RocksIterator;
@@ -26,6 +27,7 @@ import org.rocksdb.RocksIterator;
 /**
  * Removed entries are invisible immediately. These tests check when they are deleted from the disk.
  */
+@Tag("slow")
 class PrefixPurgeTest {
   private static final int LAST = 6_000;
 

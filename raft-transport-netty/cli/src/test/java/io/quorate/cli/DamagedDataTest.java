@@ -17,12 +17,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands for a stopped server whose files are damaged. */
 @Timeout(60)
+@Tag("slow")
 class DamagedDataTest {
   private static final NodeId N1 = NodeId.of("n1");
 

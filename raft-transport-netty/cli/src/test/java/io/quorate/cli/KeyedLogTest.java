@@ -15,10 +15,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands for logs understand idempotency keys. */
+@Tag("slow")
 class KeyedLogTest {
   private static final NodeId SELF = NodeId.of("n1");
 

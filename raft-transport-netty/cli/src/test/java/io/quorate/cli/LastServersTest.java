@@ -22,9 +22,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Membership changes of an operator when few servers remain. */
 @Timeout(60)
+@Tag("slow")
 class LastServersTest {
   @Test
-  @Tag("slow")
   @DisplayName("only --unchecked removes the last voter that answers the leader")
   void insists(@TempDir Path data) throws IOException, InterruptedException {
     try (TestServers servers = TestServers.start(data)) {

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The commands for maps, on the server of an application. */
 @Timeout(120)
+@Tag("slow")
 class MapCommandTest {
   private static final String ADDRESS = LoopbackPorts.reserveAddress();
   private static final List<NodeId> VOTERS = List.of(NodeId.of("n1"));
@@ -172,7 +173,6 @@ class MapCommandTest {
   }
 
   @Test
-  @Tag("slow")
   void theStandardStreamsCarryExactBytes() throws Exception {
     byte[] value = new byte[1 << 20];
     new Random(1).nextBytes(value);

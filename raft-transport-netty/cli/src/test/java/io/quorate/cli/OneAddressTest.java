@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The command {@code status} behind a tunnel to a follower. No other address leads anywhere. */
 @Timeout(120)
+@Tag("slow")
 class OneAddressTest {
   private static final List<String> IDS = List.of("n1", "n2", "n3");
   private final String nowhere = TestServers.freeAddress();
@@ -74,7 +75,6 @@ class OneAddressTest {
   }
 
   @Test
-  @Tag("slow")
   void fetchesSeveralPages(@TempDir Path data) throws IOException {
     try (TestServers servers = TestServers.ofGroups(data, "n1", "n2", "n3");
         TcpProxy tunnel = tunnel(servers)) {

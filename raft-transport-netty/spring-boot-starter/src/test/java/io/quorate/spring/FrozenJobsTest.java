@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import org.springframework.scheduling.TaskScheduler;
 
 /** Today's starter continues with the {@link FrozenJobs} of each release. */
 @Timeout(60)
+@Tag("slow")
 class FrozenJobsTest {
   /** A minute after the first nightly run was due. */
   private static final Instant NOW = Instant.parse("2026-01-01T02:01:00Z");

@@ -43,6 +43,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -50,6 +51,7 @@ import org.springframework.aop.framework.ProxyFactory;
 
 /** The JSON of a command loses no data in silence. */
 @SuppressWarnings({"serial", "JavaUtilDate", "UnusedVariable"})
+@Tag("slow")
 class JsonLossTest {
   private static final Codec<Command> CODEC = JsonCodec.of(Command.class);
 

@@ -17,9 +17,11 @@ import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@link TestCluster#checkStateMachine} with real libraries, which only this module has. */
+@Tag("slow")
 class LibraryFieldsTest {
   /** A state machine whose field has one value after a command, and another after a restore. */
   private static final class Holder implements StateMachine<Long, Long> {

@@ -34,6 +34,7 @@ import org.springframework.test.context.bean.override.mockito.MockitoBean;
 import org.springframework.test.context.bean.override.mockito.MockitoSpyBean;
 
 /** The replacements of beans that an application's tests use. */
+@Tag("slow")
 class MockedBeansTest {
   @RegisterExtension
   final Applications applications = new Applications();
@@ -135,7 +136,6 @@ class MockedBeansTest {
   }
 
   @Test
-  @Tag("slow")
   void aJobRunsWithoutARecordIfTheStructuresAreAMock() {
     var application =
         applications.start(List.of(Adder.class, MockedStructures.class, OnALeader.class));

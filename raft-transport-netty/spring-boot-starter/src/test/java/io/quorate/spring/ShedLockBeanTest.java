@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.context.annotation.Bean;
 
 /** The bean for ShedLock. {@link ShedLockKitTest} has the contract of the provider. */
+@Tag("slow")
 class ShedLockBeanTest {
   private static final String ON = "quorate.shedlock.enabled=true";
   private static final Duration HOUR = Duration.ofHours(1);
@@ -78,7 +79,6 @@ class ShedLockBeanTest {
   }
 
   @Test
-  @Tag("slow")
   void onlyTheHolderExtendsOrReleasesALock() throws IOException {
     var server = fleet.server(List.of(), ON);
     LockProvider provider = server.getBean(LockProvider.class);
@@ -97,7 +97,6 @@ class ShedLockBeanTest {
   }
 
   @Test
-  @Tag("slow")
   void anExtensionFailsIfTheTimeHasPassedOrAnOperatorHasFreedTheLock() throws IOException {
     var server = fleet.server(List.of(), ON);
     LockProvider provider = server.getBean(LockProvider.class);
@@ -118,7 +117,6 @@ class ShedLockBeanTest {
   }
 
   @Test
-  @Tag("slow")
   void theShortestTimeCountsFromALateGrant() throws IOException {
     LockProvider provider = fleet.server(List.of(), ON).getBean(LockProvider.class);
     var asked =
@@ -164,7 +162,6 @@ class ShedLockBeanTest {
   }
 
   @Test
-  @Tag("slow")
   void theProviderNeedsTheStructures() {
     assertThatThrownBy(() -> fleet.server(
             List.of(), ON, "quorate.structures.clients=false", "quorate.structures.enabled=false"))
@@ -173,7 +170,6 @@ class ShedLockBeanTest {
   }
 
   @ParameterizedTest
-  @Tag("slow")
   @CsvSource({"5.16.0, 0", "6.10.0, 1", "7.2.0, 1", "7.2.1, 0", "7.10.0, 0"})
   void aReleaseThatCannotChooseAProviderGetsAWarning(String version, int warnings) {
     var client = fleet.client(List.of(Wrapper.class), ON);

@@ -38,10 +38,12 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(LeaksFail.class)
+@Tag("slow")
 class NettyTransportTest {
   private static final NodeId A = NodeId.of("a");
   private static final NodeId B = NodeId.of("b");

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
+@Tag("slow")
 class ByteTransportContractTest {
   private static final byte TYPE_OF_SECRET = 3;
 
@@ -99,7 +100,6 @@ class ByteTransportContractTest {
   }
 
   @Test
-  @Tag("slow")
   @DisplayName("a cluster grows despite losses, and its wiped seed finds it without a leader")
   void cluster() throws IOException {
     var seed = start("a");

@@ -19,11 +19,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The contract kit finds the usual mistakes of a state on disk. */
+@Tag("slow")
 class DurableStateContractTest {
   enum Mistake {
     NONE,

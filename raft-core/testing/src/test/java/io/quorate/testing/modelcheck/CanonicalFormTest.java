@@ -36,9 +36,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that two servers have the same form if and only if their states are equal. */
+@Tag("slow")
 final class CanonicalFormTest {
   private record Forced(EntryId last, List<NodeId> voters, List<NodeId> running)
       implements ForceRequest {}

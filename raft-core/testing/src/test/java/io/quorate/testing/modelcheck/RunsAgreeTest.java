@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the model checker and the scenario runner drive the cores in the same way. */
 @Tag("clockless")
+@Tag("slow")
 final class RunsAgreeTest {
   private static final int STEPS = 60;
   private static final int SEEDS = Campaigns.size(3, 60);

@@ -24,11 +24,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The lists of groups of clusters that have one server each. */
+@Tag("slow")
 class GivenServersTest {
   private static final NodeId A = NodeId.of("a");
 

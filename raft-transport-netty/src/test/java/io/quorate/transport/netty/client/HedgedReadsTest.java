@@ -19,11 +19,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Queries that race on two servers. The clients do not retry, so every copy is a hedge. */
 @Timeout(60)
+@Tag("slow")
 class HedgedReadsTest {
   private static final Duration DELAY = Duration.ofMillis(20);
 

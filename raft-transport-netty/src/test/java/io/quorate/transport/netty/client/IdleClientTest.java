@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The connections and the known servers of a client that makes no calls. */
 @Timeout(120)
+@Tag("slow")
 class IdleClientTest {
   private static final Duration LATER = Duration.ofMinutes(5);
 
@@ -226,7 +227,6 @@ class IdleClientTest {
   }
 
   @Test
-  @Tag("slow")
   @DisplayName("the questions of an idle client wake no quiescent group")
   void quiescence(@TempDir Path directory) throws IOException {
     List<NodeAddress> addresses = List.of(FreePorts.next(), FreePorts.next());
@@ -285,7 +285,6 @@ class IdleClientTest {
   }
 
   @Test
-  @Tag("slow")
   @DisplayName("clients that have filled a server during a fault make room for a new one")
   void makesRoom() throws IOException {
     List<RaftClient<String, String>> clients = new ArrayList<>();

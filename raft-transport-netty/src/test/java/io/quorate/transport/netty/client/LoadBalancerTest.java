@@ -22,11 +22,13 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A client that knows only the address of a load balancer. */
 @Timeout(120)
+@Tag("slow")
 class LoadBalancerTest {
   @Test
   void connectsAgainWhenItsServerHasNoLeader() throws Exception {

@@ -28,11 +28,13 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** One sender adds 1 to a counter many times without waiting, so the results must rise. */
 @Timeout(120)
+@Tag("slow")
 class PipelinedCommandsTest {
   private static final NodeId A = NodeId.of("a");
 

@@ -32,11 +32,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Requests and responses on one connection, between a client's link and a server. */
 @ExtendWith(LeaksFail.class)
+@Tag("slow")
 class RequestsTest {
   private static final String CLUSTER = "cluster";
   private static final Duration LONG = Duration.ofSeconds(30);

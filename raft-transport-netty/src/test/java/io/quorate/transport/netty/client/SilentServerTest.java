@@ -16,11 +16,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A client whose server is silent, cut off or slow. Time alone never moves its requests. */
 @Timeout(60)
+@Tag("slow")
 class SilentServerTest {
   private final ScriptedServers servers = new ScriptedServers();
   private final PatientClient client = new PatientClient(servers.addresses());

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** A client beside a second cluster of the same name, whose counter is at 1,000. */
 @Timeout(120)
+@Tag("slow")
 class TwinClusterTest {
   private static final NodeId A = NodeId.of("a");
   private static final NodeId B = NodeId.of("b");
@@ -127,7 +128,6 @@ class TwinClusterTest {
   }
 
   @Test
-  @Tag("slow")
   void doesNotRepeatInTheNewClusterWhatTheOldOneMayHaveReceived() {
     try (var client = client().build()) {
       client.propose(1L).join();

@@ -25,11 +25,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Urgent commands of a client whose only server holds all commands. They begin with "!". */
 @Timeout(60)
+@Tag("slow")
 class UrgentLaneTest {
   private final ScriptedServers servers = new ScriptedServers(16);
   private final RaftClient<String, String> client = RaftClient.builder(

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** This release continues with the data of each earlier one; see docs/compatibility.md. */
 @Timeout(60)
+@Tag("slow")
 class UpgradeTest {
   @ParameterizedTest
   @MethodSource("io.quorate.transport.netty.formats.StoredFormats#releases")

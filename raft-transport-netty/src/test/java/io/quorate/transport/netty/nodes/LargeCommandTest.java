@@ -23,8 +23,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class LargeCommandTest {
   private static final NodeId A = NodeId.of("a");
   private static final NodeId B = NodeId.of("b");

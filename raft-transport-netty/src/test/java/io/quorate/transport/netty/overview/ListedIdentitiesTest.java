@@ -8,8 +8,10 @@ import io.quorate.model.GroupId;
 import io.quorate.transport.netty.NodeAddress;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class ListedIdentitiesTest {
   private static final NodeAddress GIVEN = NodeAddress.of("given:1");
   private static final NodeAddress NEAR = NodeAddress.of("near:1");

@@ -30,9 +30,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A round with scripted servers, which answer in the order of the requests. */
+@Tag("slow")
 class OverviewRoundTest {
   private static final int GROUPS = 1_200;
   private static final ClusterConfiguration MEMBERS = ClusterConfiguration.ofVoters(

@@ -42,6 +42,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The first connections of a new cluster have no proof, and others replace them. */
 @ExtendWith(LeaksFail.class)
+@Tag("slow")
 class ConnectionRenewalTest {
   private static final NodeId A = NodeId.of("a");
   private static final NodeId B = NodeId.of("b");
@@ -116,7 +117,6 @@ class ConnectionRenewalTest {
   }
 
   @ParameterizedTest
-  @Tag("slow")
   @CsvSource({"true,false", "false,false", "true,true"})
   @DisplayName("the newer connection is read when the older one has ended or fallen silent")
   void newerConnectionWaits(boolean ends, boolean hasTls, @TempDir Path files) throws Exception {

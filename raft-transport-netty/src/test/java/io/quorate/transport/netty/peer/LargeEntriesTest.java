@@ -23,11 +23,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The test plays the followers of server A. */
 @ExtendWith(LeaksFail.class)
+@Tag("slow")
 class LargeEntriesTest {
   private static final NodeId A = NodeId.of("a");
   private static final String CLUSTER = "cluster";

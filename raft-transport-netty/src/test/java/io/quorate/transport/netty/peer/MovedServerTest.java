@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * machines.
  */
 @ExtendWith(LeaksFail.class)
+@Tag("slow")
 class MovedServerTest {
   private static final NodeId A = NodeId.of("a");
   private static final NodeId B = NodeId.of("b");

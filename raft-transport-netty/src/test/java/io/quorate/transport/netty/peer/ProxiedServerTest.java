@@ -45,6 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The configuration has a proxy as the address of server B, which announces its own port. */
 @ExtendWith(LeaksFail.class)
+@Tag("slow")
 class ProxiedServerTest {
   private static final NodeId A = NodeId.of("a");
   private static final NodeId B = NodeId.of("b");
@@ -278,7 +279,6 @@ class ProxiedServerTest {
   }
 
   @Test
-  @Tag("slow")
   @DisplayName("a link leaves a proxy that stalls after each handshake, and returns later")
   void leavesStallingProxy() throws Exception {
     NettyTransport a = startWithWrongMtu(ownAddress);

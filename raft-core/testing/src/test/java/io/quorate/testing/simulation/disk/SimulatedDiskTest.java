@@ -15,11 +15,13 @@ import io.quorate.spi.LogWrite;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests one fault at a time. {@link SimulatedDiskProperties} tries combinations. */
+@Tag("slow")
 class SimulatedDiskTest {
   private static final GroupId G = new GroupId(4);
   private static final long PLENTY = 1 << 20;

@@ -13,11 +13,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Callers with a short timeout, some distance or several threads. All oracles must hold. */
+@Tag("slow")
 class CallersTest {
   private static final Pace STREAM = new Pace(false, ofMillis(40), Duration.ZERO);
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One plan for each cause. Its oracles must accept the real run, and reject a spoiled copy. */
+@Tag("slow")
 class ContentionTest {
   private static Contention play(
       Cause cause, Entrance entrance, int amount, int seconds, @Nullable Transfer transfer) {
@@ -122,7 +123,6 @@ class ContentionTest {
   }
 
   @Test
-  @Tag("slow")
   @DisplayName("a trailing follower, and a client after an early transfer, use the capacity")
   void lateCommands() {
     for (long seed : List.of(2091L, 3117L, 6135L, 6704L)) {
@@ -133,7 +133,6 @@ class ContentionTest {
   }
 
   @Test
-  @Tag("slow")
   @DisplayName("a run repeats exactly, although its callers have two threads")
   void deterministic() {
     Supplier<String> outcomes = () ->

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The drills about load with the default timeouts and threads, and with more groups. */
 @Tag("clockless")
+@Tag("slow")
 class LoadDrillsTest {
   private static final int THREADS = 6;
 
@@ -32,7 +33,6 @@ class LoadDrillsTest {
   }
 
   @Test
-  @Tag("slow")
   @DisplayName("24 overloaded groups stay ready, keep their leaders, and serve most that they can")
   void lastingOverload() {
     OverloadDrill drill = overload(24, 100, 80);
@@ -41,7 +41,6 @@ class LoadDrillsTest {
   }
 
   @Test
-  @Tag("slow")
   @DisplayName("300 groups that wait longer than maxApplyStall for a turn do not count as hung")
   void manyGroups() {
     OverloadDrill drill = overload(300, 150, 30);
@@ -50,7 +49,6 @@ class LoadDrillsTest {
   }
 
   @Test
-  @Tag("slow")
   @DisplayName("groups whose turns are seconds apart refuse in time, and serve most that they can")
   void rareTurns() {
     OverloadDrill drill = overload(60, 400, 100);
@@ -59,7 +57,6 @@ class LoadDrillsTest {
   }
 
   @Test
-  @Tag("slow")
   @DisplayName("the only slow server hands its busy groups over, and the others stay ready")
   void oneSlowServer() {
     int groups = 60;

@@ -10,11 +10,13 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The text form of plans. */
+@Tag("slow")
 final class PlanTest {
   private static final String SETTINGS =
       PlanGenerator.generate(1, 3).toString().lines().findFirst().orElseThrow();
