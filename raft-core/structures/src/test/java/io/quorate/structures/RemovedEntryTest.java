@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.UnavailableException;
 import io.quorate.structures.session.Session;
 import io.quorate.structures.state.Question;
+import io.quorate.text.SafeLogger;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -86,6 +88,20 @@ class RemovedEntryTest {
     process.readFailure = question -> null;
     process.advance(SECOND);
     assertThat(map.get("k0")).isEqualTo("up");
+  }
+
+  @Test
+  void aRegistrationThatIsCutOffWarnsEveryTenSeconds() {
+    List<String> lines = new ArrayList<>();
+    process.refusesWatches = true;
+    SafeLogger.redirect(lines::add, () -> register(1));
+    assertThat(lines).isEmpty();
+    process.readFailure = question -> new UnavailableException("no quorum");
+    SafeLogger.redirect(lines::add, () -> process.advance(SECOND.multipliedBy(15)));
+    assertThat(lines)
+        .hasSize(2)
+        .allSatisfy(line ->
+            assertThat(line).contains("Cannot confirm the registration", "k0", "no quorum"));
   }
 
   private int readsInASecond() {

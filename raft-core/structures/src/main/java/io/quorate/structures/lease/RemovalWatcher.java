@@ -130,6 +130,8 @@ final class RemovalWatcher {
       Result state = change == null ? null : change.orElse(null);
       if (state != null ? !state.isYes() : failure != null && !Failures.isTransient(failure)) {
         check.run();
+      } else if (failure != null) {
+        scope.warn("Cannot confirm the registration of " + key, failure);
       }
       known = state == null ? known : state.number();
       // The pause bounds the cost of a key that somebody writes all the time.
