@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 public final class WatchTimeoutField {
   static final int NUMBER = Fields.FIRST_REQUIRED + 1;
 
+  /** Longest wait. Up to preview 6, a server waits at most for the timeout of the request. */
+  public static final int MAX_MILLIS = 60_000;
+
   private WatchTimeoutField() {}
 
   /** Returns the fields of a request that waits for this time. */
@@ -29,6 +32,6 @@ public final class WatchTimeoutField {
       return null;
     }
     int millis = new WireReader(value, "the time of a watch").getInt();
-    return Duration.ofMillis(Math.max(1, Math.min(millis, request.timeoutMillis())));
+    return Duration.ofMillis(Math.max(0, Math.min(millis, MAX_MILLIS)));
   }
 }

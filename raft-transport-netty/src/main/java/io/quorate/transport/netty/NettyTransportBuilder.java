@@ -187,11 +187,13 @@ public final class NettyTransportBuilder {
 
   /**
    * Sets the idle timeout: the time without incoming data after which a connection is closed and
-   * reopened. The default is 4 s. Each end regularly sends a keep-alive, so that only a broken
-   * connection is silent.
+   * reopened. The default is 4 s between servers and 10 s for clients, and this method sets both.
+   * Each end regularly sends a keep-alive, so that only a broken connection is silent. Below 8 s,
+   * idle clients send one every second.
    */
   public NettyTransportBuilder deadAfter(Duration silence) {
     settings.deadAfter = NetworkSettings.positive("deadAfter", silence);
+    settings.clientDeadAfter = silence;
     return this;
   }
 

@@ -54,6 +54,7 @@ final class CallDispatcher {
   private final boolean retries;
   private final SessionOpener opener;
   private final ServerMonitor monitor;
+  final ParkedWatches parked;
   private final Attempt.Owner onEnd = this::onEnd;
   private final @Nullable Hedging hedging;
   private final ClientSession<CommandCall<?>> session =
@@ -82,6 +83,7 @@ final class CallDispatcher {
     this.retries = retries;
     this.opener = new SessionOpener(sender, timer);
     this.monitor = new ServerMonitor(sender);
+    this.parked = new ParkedWatches(sender, timer, planSweep);
     this.hedging = hedgeAfter == null
         ? null
         : new Hedging(hedgeAfter.toNanos(), sender, timer, this::sendSecond);
@@ -129,7 +131,7 @@ final class CallDispatcher {
   }
 
   private void sweepLater() {
-    if (!isSweepPlanned && !open.isEmpty()) {
+    if (!isSweepPlanned && open.size() > parked.resting()) {
       timer.after(SWEEP_MILLIS, () -> {
         isSweepPlanned = false;
         planSweep.run();
@@ -208,6 +210,9 @@ final class CallDispatcher {
     if (call instanceof CommandCall<?> command && !session.begin(command, server)) {
       return;
     }
+    if (retries && call instanceof WatchCall<?> watch) {
+      parked.offer(watch, attempt);
+    }
     waitFor(attempt, now);
     ask(attempt);
     if (call instanceof CommandCall<?>) {
@@ -236,13 +241,15 @@ final class CallDispatcher {
   private void ask(Attempt attempt) {
     ClientCall<?> call = attempt.call;
     Kind ofMovable = retries ? Kind.MOVABLE : Kind.PROMPT;
+    Kind ofOthers =
+        call instanceof WatchCall<?> watch && watch.isParked() ? Kind.PARKED : Kind.FIXED;
     sender.ask(
         attempt.server,
         hedging != null && call instanceof QueryCall<?> query
             ? query.actionAfterOwnWrite()
             : call.action(),
         call.fields(),
-        call.isMovable() ? ofMovable : Kind.FIXED,
+        call.isMovable() ? ofMovable : ofOthers,
         limitOf(call, attempt.madeAt),
         attempt);
   }
@@ -257,8 +264,8 @@ final class CallDispatcher {
       return call.deadline;
     }
     long longest = call.isMovable() ? 4 * sender.attemptNanos : patience(call);
-    if (call instanceof WatchCall<?>) {
-      longest = WatchCall.WAIT_NANOS + sender.attemptNanos;
+    if (call instanceof WatchCall<?> watch) {
+      longest = watch.waitNanos(now) + sender.attemptNanos;
     }
     return now + Math.min(call.deadline - now, longest);
   }
@@ -266,6 +273,15 @@ final class CallDispatcher {
   private void onEnd(
       Attempt attempt, @Nullable ClientResponse response, @Nullable Throwable failure) {
     ClientCall<?> call = attempt.call;
+    try {
+      if (response != null && isSuccess(response)) {
+        parked.onSuccess(attempt);
+      } else {
+        parked.onAbandoned(call);
+      }
+    } finally {
+      planSweep.run();
+    }
     boolean isFirst = attempt.equals(call.first);
     if (!isFirst && !attempt.equals(call.second)) {
       // The call has ended, or it searches for a lost result.
@@ -294,7 +310,7 @@ final class CallDispatcher {
     }
   }
 
-  private static boolean isSuccess(ClientResponse response) {
+  static boolean isSuccess(ClientResponse response) {
     return response.outcome() == Outcome.DONE || response.outcome() == Outcome.DONE_WITH_NULL;
   }
 
@@ -462,6 +478,7 @@ final class CallDispatcher {
     try {
       NetworkThread.clearInterrupt();
       call.onEnded();
+      parked.onAbandoned(call);
       if (call instanceof CommandCall<?> command) {
         session.end(command);
       }

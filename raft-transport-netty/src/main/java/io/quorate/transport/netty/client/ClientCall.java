@@ -118,6 +118,11 @@ public abstract class ClientCall<T> {
     return false;
   }
 
+  /** Returns whether a success proves that its server follows a quorum, and applies its log. */
+  boolean needsQuorum() {
+    return false;
+  }
+
   /** Returns whether the call must end now, whatever its last attempt has brought. */
   boolean isOver() {
     return System.nanoTime() - deadline >= 0;

@@ -67,6 +67,11 @@ public final class CommandCall<R> extends ClientCall<Applied<R>> implements Clie
   }
 
   @Override
+  boolean needsQuorum() {
+    return true;
+  }
+
+  @Override
   boolean isMovable() {
     return true;
   }

@@ -35,8 +35,8 @@ final class OpenCalls {
     return true;
   }
 
-  boolean isEmpty() {
-    return calls.isEmpty();
+  int size() {
+    return calls.size();
   }
 
   /** Returns a copy with the calls that meet a condition, with the commands in their order. */

@@ -45,6 +45,11 @@ public final class QueryCall<A> extends ClientCall<A> {
   }
 
   @Override
+  boolean needsQuorum() {
+    return ask.consistency().equals(ReadConsistency.LINEARIZABLE);
+  }
+
+  @Override
   boolean isMovable() {
     return true;
   }

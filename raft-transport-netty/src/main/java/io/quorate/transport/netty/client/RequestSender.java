@@ -65,6 +65,8 @@ final class RequestSender {
     PROMPT,
     /** The request fails early if {@link ServerMonitor} gives up its server. */
     MOVABLE,
+    /** The request waits for a long time, unless it is recalled; see {@link ParkedWatches}. */
+    PARKED,
     /** The request is fixed, and its end does not change which server the client prefers. */
     PROBE
   }
@@ -331,6 +333,16 @@ final class RequestSender {
     @Override
     protected boolean isMovable() {
       return kind == Kind.MOVABLE;
+    }
+
+    @Override
+    protected boolean isParked() {
+      return kind == Kind.PARKED;
+    }
+
+    @Override
+    protected void onRecalled(RequestFailedException reason) {
+      handler.onAnswer(null, reason);
     }
 
     @Override

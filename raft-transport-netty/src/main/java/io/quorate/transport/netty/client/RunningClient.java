@@ -55,6 +55,9 @@ public final class RunningClient {
   /** Half of the requests that a server reads from one connection, so that others still pass. */
   private static final int MAX_WATCHES = 2048;
 
+  /** Further watches for a client of the structures, whose registrations watch their entries. */
+  private static final int OWN_WATCHES = 64;
+
   /** Number of bytes of open calls from which they count as a backlog. */
   private static final long BACKLOG_BYTES = 64 << 10;
 
@@ -66,7 +69,7 @@ public final class RunningClient {
 
   private final TargetGroup destination;
   private final ListedIdentities identities;
-  private final Semaphore watches = new Semaphore(MAX_WATCHES);
+  private final Semaphore watches;
 
   /** The client whose threads and connections this one uses, or null if it has its own. */
   private final @Nullable RunningClient owner;
@@ -115,6 +118,7 @@ public final class RunningClient {
     this.destination = destination;
     this.identities = new ListedIdentities(destination.given());
     this.owner = null;
+    this.watches = new Semaphore(MAX_WATCHES + (destination.machine() == null ? 0 : OWN_WATCHES));
     String name = "quorate-client-" + settings.clusterId();
     tlsThreads = Threads.tls(name);
     tls = TlsLayer.of(settings.tls(), null, tlsThreads);
@@ -147,6 +151,7 @@ public final class RunningClient {
     this.owner = owner;
     destination = new TargetGroup(given, group, null, true, false, true, null);
     identities = owner.identities;
+    watches = owner.watches;
     maxBytes = owner.maxBytes;
     tlsThreads = owner.tlsThreads;
     tls = owner.tls;
@@ -211,6 +216,9 @@ public final class RunningClient {
         budget.addAndGet(-weight);
         if (watched > 0) {
           watchBytes.addAndGet(-watched);
+        }
+        if (call instanceof WatchCall<?> watch && watch.isParked()) {
+          watch.onEnded(); // Parked requests have a limit of their own.
         }
       });
       if (watched > 0) {
@@ -292,12 +300,11 @@ public final class RunningClient {
 
   /** Starts a watch, if there are not too many. */
   public <T> CompletableFuture<Optional<T>> startWatch(WatchCall<T> call) {
-    Semaphore places = owner == null ? watches : owner.watches;
-    if (!places.tryAcquire()) {
+    if (!watches.tryAcquire()) {
       return RequestFuture.failed(
           new OverloadedException(MAX_WATCHES + " watches of this client wait already"));
     }
-    call.place.set(places);
+    call.place.set(watches);
     if (start(call).isDone()) {
       call.onEnded(); // It may have been refused before the dispatcher has seen it.
     }

@@ -15,11 +15,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A watch. A server answers as soon as the condition holds, or after a short time that it does not.
- * The client then asks again, and so finds out if that server has lost its cluster.
+ * The client then asks again, and so finds out if that server has lost its cluster. Between its
+ * first and its last request, a watch is usually one of the {@link ParkedWatches}.
  */
 public final class WatchCall<A> extends ClientCall<Optional<A>> {
-  /** Longest time for which one request waits. */
-  static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(2);
+  /** Longest time for which a request waits that is not parked. */
+  private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  static final long PARK_NANOS = TimeUnit.MILLISECONDS.toNanos(WatchTimeoutField.MAX_MILLIS);
+
+  /** Size of the largest question that a server is asked to keep for so long. */
+  private static final int MAX_PARKED_BYTES = 4 << 10;
 
   /** Time after the end of the wait in which the last answer can still arrive. */
   private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -30,6 +36,12 @@ public final class WatchCall<A> extends ClientCall<Optional<A>> {
 
   /** The limit from which this watch has taken a place, or null. */
   final AtomicReference<@Nullable Semaphore> place = new AtomicReference<>();
+
+  /** The attempt that a server has just answered, or null. */
+  @Nullable
+  Attempt lastSuccess;
+
+  private volatile boolean isParked;
 
   public WatchCall(ClientRequest.Ask ask, Codec<A> answers, long waitsUntil) {
     super(waitsUntil + GRACE_NANOS);
@@ -45,8 +57,34 @@ public final class WatchCall<A> extends ClientCall<Optional<A>> {
 
   @Override
   Fields fields() {
-    long nanos = Math.min(waitsUntil - System.nanoTime(), WAIT_NANOS);
+    long nanos = waitNanos(System.nanoTime());
     return WatchTimeoutField.fields((int) Math.max(0, TimeUnit.NANOSECONDS.toMillis(nanos)) + 1);
+  }
+
+  /** Returns the time for which a request waits. An empty result needs a recent read. */
+  long waitNanos(long now) {
+    long rest = waitsUntil - now;
+    return isParked ? Math.min(rest - WAIT_NANOS, PARK_NANOS) : Math.min(rest, WAIT_NANOS);
+  }
+
+  /** Lets the next request wait for long. Returns false if this watch is not fit for that. */
+  boolean park(long now) {
+    isParked = waitsUntil - now > 2 * WAIT_NANOS && size() <= MAX_PARKED_BYTES;
+    if (future.isDone()) {
+      isParked = false; // The thread that has cancelled the watch may have missed the flag.
+    }
+    return isParked;
+  }
+
+  /** Returns whether the watch was parked. */
+  boolean unpark() {
+    boolean wasParked = isParked;
+    isParked = false;
+    return wasParked;
+  }
+
+  boolean isParked() {
+    return isParked;
   }
 
   @Override

@@ -2,9 +2,10 @@
 /**
  * The implementation of {@code RaftClient}: one class for each kind of call. {@code RunningClient}
  * admits the calls, {@code CallDispatcher} retries them, and {@code ClientServers} chooses the
- * server. {@code ServerMonitor} leaves a silent server, {@code Hedging} races queries, and
- * {@code ConnectionKeeper} looks after an idle client. The rules of the session are in
- * {@code io.quorate.client}. New calls that only the tool needs belong in {@code ToolClient}.
+ * server. {@code ServerMonitor} leaves a silent server, {@code Hedging} races queries,
+ * {@code ParkedWatches} checks the server of long watches, and {@code ConnectionKeeper} looks after
+ * an idle client. The rules of the session are in {@code io.quorate.client}. New calls that only
+ * the tool needs belong in {@code ToolClient}.
  *
  * <h2>Threads</h2>
  *

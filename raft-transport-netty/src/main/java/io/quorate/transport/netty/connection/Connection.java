@@ -25,6 +25,7 @@ public final class Connection {
   private final FrameWriter writer;
   private int maxFrameBytes = Frame.MAX_HANDSHAKE_BYTES;
   private int version;
+  private long bytesAtFlush;
   private OutputState backlog = OutputState.NONE;
   private @Nullable String whyClosed;
 
@@ -105,7 +106,13 @@ public final class Connection {
   }
 
   public void flush() {
+    bytesAtFlush = bytesRead();
     writer.flush();
+  }
+
+  /** Returns the number of bytes that had arrived when this end last sent any. */
+  long bytesReadAtFlush() {
+    return bytesAtFlush;
   }
 
   /**

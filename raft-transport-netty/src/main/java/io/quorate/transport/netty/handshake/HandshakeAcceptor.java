@@ -28,8 +28,8 @@ import io.quorate.transport.netty.proto.Refusal;
 import io.quorate.transport.netty.proto.Welcome;
 import io.quorate.transport.netty.settings.AddressChecks;
 import io.quorate.transport.netty.tls.PeerCertificate;
+import java.time.Duration;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The end of a handshake that has accepted the connection. It decides who may connect. */
@@ -132,7 +132,7 @@ public final class HandshakeAcceptor extends HandshakeHandler {
             RefusalReason.NOT_SERVED,
             "node " + local.self() + " has too many clients for its setting maxConnections");
       }
-      welcome(hello, Pong::getDefaultInstance, () -> reception.clientConnected(connection()));
+      welcomeClient(hello);
       return;
     }
     if (node == null || node.equals(local.self())) {
@@ -182,8 +182,11 @@ public final class HandshakeAcceptor extends HandshakeHandler {
     boolean tellsMore = proved && node.hello.getLane() == Lane.LANE_CONSENSUS;
     CallingNode caller = new CallingNode(node.id, node.hello.getLane(), node.address, own, proved);
     welcome(
-        node.hello,
-        tellsMore ? local.events().reachability()::pong : Pong::getDefaultInstance,
+        Handshake.welcome(local, node.hello),
+        KeepAlive.answering(
+            connection(),
+            local.settings().deadAfter(),
+            tellsMore ? local.events().reachability()::pong : Pong::getDefaultInstance),
         () -> reception.nodeConnected(connection(), caller, proof.getHandsOver()));
   }
 
@@ -213,11 +216,20 @@ public final class HandshakeAcceptor extends HandshakeHandler {
     return own;
   }
 
-  private void welcome(Hello hello, Supplier<Pong> pong, Runnable takeOver) {
-    Welcome welcome = Handshake.welcome(local, hello);
+  private void welcomeClient(Hello hello) {
+    Duration idleTimeout = local.settings().clientDeadAfter();
+    welcome(
+        Handshake.welcome(local, hello).toBuilder()
+            .setIdleTimeoutMillis(idleTimeout.toMillis())
+            .build(),
+        KeepAlive.serving(connection(), local.settings().deadAfter(), idleTimeout),
+        () -> reception.clientConnected(connection()));
+  }
+
+  private void welcome(Welcome welcome, KeepAlive keepAlive, Runnable takeOver) {
     connection().agreeOn(welcome.getVersion());
     connection().writeAndFlush(FrameType.WELCOME, welcome);
-    finish(KeepAlive.answering(connection(), local.settings().deadAfter(), pong), takeOver);
+    finish(keepAlive, takeOver);
   }
 
   private static @Nullable NodeId nodeOf(Hello hello) throws ProtocolException {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.handshake;
 
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.quorate.text.LegacyPhrases;
 import io.quorate.transport.netty.codec.Frame;
@@ -8,6 +9,7 @@ import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.codec.ProtocolException;
 import io.quorate.transport.netty.connection.Connection;
 import io.quorate.transport.netty.connection.KeepAlive;
+import io.quorate.transport.netty.connection.QuietKeepAlive;
 import io.quorate.transport.netty.connection.RefusalFrames;
 import io.quorate.transport.netty.connection.RefusedException;
 import io.quorate.transport.netty.proto.Challenge;
@@ -17,6 +19,7 @@ import io.quorate.transport.netty.proto.Refusal;
 import io.quorate.transport.netty.proto.Welcome;
 import io.quorate.transport.netty.settings.NetworkSettings;
 import io.quorate.transport.netty.tls.PeerCertificate;
+import java.time.Duration;
 
 /** The end of a handshake that has opened the connection. */
 final class HandshakeDialer extends HandshakeHandler {
@@ -73,9 +76,7 @@ final class HandshakeDialer extends HandshakeHandler {
           PeerCertificate.checkNode(connection(), welcome.getNodeId());
           caller.check(welcome);
           connection().agreeOn(welcome.getVersion());
-          finish(
-              KeepAlive.asking(connection(), settings.deadAfter()),
-              () -> outcome.welcomed(connection()));
+          finish(keepAliveAfter(welcome), () -> outcome.welcomed(connection()));
         }
         case REFUSAL -> {
           Refusal refusal = RefusalFrames.printable(frame.header(Refusal.parser()));
@@ -89,5 +90,13 @@ final class HandshakeDialer extends HandshakeHandler {
       outcome.refused(e.toReport());
       refuse(e);
     }
+  }
+
+  private ChannelHandler keepAliveAfter(Welcome welcome) {
+    Duration ofServer = Duration.ofMillis(welcome.getIdleTimeoutMillis());
+    return caller instanceof CallingEnd.Client
+            && QuietKeepAlive.isTolerated(settings.deadAfter(), ofServer)
+        ? new QuietKeepAlive(connection(), settings.deadAfter(), System::nanoTime)
+        : KeepAlive.asking(connection(), settings.deadAfter());
   }
 }

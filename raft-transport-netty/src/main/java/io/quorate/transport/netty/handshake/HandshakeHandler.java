@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.handshake;
 
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.util.concurrent.Future;
 import io.quorate.text.LegacyPhrases;
 import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.connection.Connection;
 import io.quorate.transport.netty.connection.FrameHandler;
-import io.quorate.transport.netty.connection.KeepAlive;
 import io.quorate.transport.netty.connection.RefusedException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -54,7 +54,7 @@ abstract class HandshakeHandler extends FrameHandler {
    *
    * @param takeOver adds the last handler to the pipeline
    */
-  final void finish(KeepAlive keepAlive, Runnable takeOver) {
+  final void finish(ChannelHandler keepAlive, Runnable takeOver) {
     connection().allowLargeFrames();
     try {
       connection().channel().pipeline().remove(this);

@@ -17,6 +17,7 @@ import io.quorate.transport.netty.codec.ProtocolException;
 import io.quorate.transport.netty.connection.Connection;
 import io.quorate.transport.netty.connection.DialFailure;
 import io.quorate.transport.netty.connection.FrameHandler;
+import io.quorate.transport.netty.connection.QuietKeepAlive;
 import io.quorate.transport.netty.connection.RefusalFrames;
 import io.quorate.transport.netty.handshake.CallingEnd;
 import io.quorate.transport.netty.handshake.DialDeadline;
@@ -133,6 +134,7 @@ public final class ClientLink {
         && connection.channel().remoteAddress() instanceof InetSocketAddress remote) {
       hosts.leave(remote.getAddress());
       isLeaving = true;
+      recallParked();
       leaveIfAnswered();
     }
   }
@@ -143,6 +145,7 @@ public final class ClientLink {
       moveOn();
     } else if (connection != null && now - connectedAt >= REDIAL_NANOS) {
       isLeaving = true;
+      recallParked();
       leaveIfAnswered();
     }
   }
@@ -192,6 +195,7 @@ public final class ClientLink {
 
   public void closeWhenIdle() {
     closesWhenIdle = true;
+    recallParked();
     leaveIfAnswered();
   }
 
@@ -230,6 +234,10 @@ public final class ClientLink {
       isFlushing = false;
     }
     if (wrote) {
+      QuietKeepAlive keepAlive = open.channel().pipeline().get(QuietKeepAlive.class);
+      if (keepAlive != null) {
+        keepAlive.onRequests(requests::isResponseDue);
+      }
       open.flush();
     }
   }
@@ -301,6 +309,13 @@ public final class ClientLink {
   /** Fails the requests that another server can answer. */
   public void failMovable(String message) {
     requests.remove(InflightRequest::isMovable).forEach(request -> request.fail(message));
+  }
+
+  /** Ends the parked requests, which would tie the client to this connection for a long time. */
+  public void recallParked() {
+    for (InflightRequest request : requests.remove(InflightRequest::isParked)) {
+      request.onRecalled(new RequestFailedException(Delivery.SENT, address + " has not answered"));
+    }
   }
 
   private final class Dialing implements Dialer.Attempt {

@@ -52,6 +52,16 @@ public abstract class InflightRequest implements Batch.Item {
    */
   protected abstract boolean isMovable();
 
+  /** Returns whether the request is a long wait, which the client may repeat at any time. */
+  protected boolean isParked() {
+    return false;
+  }
+
+  /** Ends a parked request, which is no failure of its server. */
+  protected void onRecalled(RequestFailedException reason) {
+    onFailure(reason);
+  }
+
   protected abstract void onResponse(Bytes response);
 
   protected abstract void onFailure(RequestFailedException failure);

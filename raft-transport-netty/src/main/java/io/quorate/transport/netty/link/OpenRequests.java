@@ -60,6 +60,16 @@ final class OpenRequests {
     return !sent.isEmpty();
   }
 
+  /** Returns whether the server owes a response to a request that is not parked. */
+  boolean isResponseDue() {
+    for (InflightRequest request : sent.values()) {
+      if (!request.isParked()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   boolean writeUnsent(Connection open) {
     BatchWriter batches = new BatchWriter(open, FrameType.REQUESTS);
     boolean wrote = false;

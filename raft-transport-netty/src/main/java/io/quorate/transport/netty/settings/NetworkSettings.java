@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param proofTimeout time for which a connection without a proof stays open once a proof is
  *     possible
+ * @param clientDeadAfter time for which a server keeps the connection of a silent client
  * @param operator whether a client asks for the connections that servers reserve for operators
  */
 public record NetworkSettings(
@@ -27,6 +28,7 @@ public record NetworkSettings(
     Duration handshakeTimeout,
     Duration proofTimeout,
     Duration deadAfter,
+    Duration clientDeadAfter,
     int maxConnections,
     boolean operator,
     TransportListener listener,
@@ -67,6 +69,7 @@ public record NetworkSettings(
     public Duration proofTimeout;
 
     public Duration deadAfter = Duration.ofSeconds(4);
+    public Duration clientDeadAfter = Duration.ofSeconds(10);
     public int maxConnections = 1000;
     public boolean operator;
     public TransportListener listener = new TransportListener() {};
@@ -97,6 +100,7 @@ public record NetworkSettings(
           handshakeTimeout,
           proofTimeout == null ? handshakeTimeout : proofTimeout,
           deadAfter,
+          clientDeadAfter,
           maxConnections,
           operator,
           listener,

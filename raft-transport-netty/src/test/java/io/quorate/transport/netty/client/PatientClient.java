@@ -57,8 +57,20 @@ final class PatientClient implements AutoCloseable {
   CompletableFuture<Applied<String>> propose(String command, Duration timeout) {
     CommandCall<String> call =
         new CommandCall<>(Bytes.utf8(command), Codec.utf8(), ClientCall.deadlineAfter(timeout));
+    return start(call);
+  }
+
+  <T> CompletableFuture<T> start(ClientCall<T> call) {
     network.loop().execute(() -> dispatcher.begin(call));
     return call.future;
+  }
+
+  /** Lets the client look at its parked watches once, as if their proof had expired. */
+  void expireProof() {
+    network
+        .loop()
+        .submit(() -> dispatcher.parked.review(System.nanoTime() + ParkedWatches.PROOF_NANOS))
+        .syncUninterruptibly();
   }
 
   /** Returns a fact about the servers that the client knows. */
