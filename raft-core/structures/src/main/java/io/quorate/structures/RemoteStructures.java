@@ -4,9 +4,11 @@ package io.quorate.structures;
 import static java.util.Objects.requireNonNull;
 
 import io.quorate.Applied;
+import io.quorate.Query;
 import io.quorate.ReadConsistency;
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ExpectedMachine;
+import io.quorate.client.StandingWatch;
 import io.quorate.structures.request.Group;
 import io.quorate.structures.request.ThreadScheduler;
 import io.quorate.structures.session.Session;
@@ -44,6 +46,9 @@ public final class RemoteStructures {
       new ClientRequest.Ask(
           Formats.READ.name(), ReadConsistency.LOCAL, Formats.READ.question().encode(HARMLESS)),
       "does not run the structures: give the client their group, such as .group(1)");
+
+  private static final Query<Question.Watch, Result> STANDING_WATCH = new Query<>(
+      Formats.WATCH.name(), Formats.WATCH.question(), new StandingWatch<>(Formats.WATCH.answer()));
 
   private RemoteStructures() {}
 
@@ -92,6 +97,12 @@ public final class RemoteStructures {
     @Override
     public CompletableFuture<Optional<Result>> watch(Question.Watch watch, Duration timeout) {
       return client.watch(Formats.WATCH, watch, timeout);
+    }
+
+    @Override
+    public CompletableFuture<Optional<Result>> standingWatch(
+        Question.Watch watch, Duration timeout) {
+      return client.watch(STANDING_WATCH, watch, timeout);
     }
 
     /** Derives the future from a harmless read, which also opens the connection early. */

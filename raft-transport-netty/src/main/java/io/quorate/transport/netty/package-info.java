@@ -7,6 +7,7 @@
  * which are not exported. Each one may use only those that follow it here:
  *
  * <ol>
+ *   <li>{@code recovery}: backups and forced configurations
  *   <li>{@code server}, {@code client}: the two kinds of ends
  *   <li>{@code peer}: Raft messages between servers; {@code link}: the requests of a client
  *   <li>{@code handshake}: the start of a connection

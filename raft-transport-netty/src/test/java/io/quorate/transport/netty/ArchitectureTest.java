@@ -75,6 +75,7 @@ class ArchitectureTest {
         "settings",
         "threads",
         "tls");
+    allow("recovery", "client", "threads");
     allow("tool", "client", "overview", "settings", "threads", "tls");
   }
 

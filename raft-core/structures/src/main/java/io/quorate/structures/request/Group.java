@@ -19,6 +19,12 @@ public interface Group {
   /** Waits for a change, or until the timeout. Cancelling the future ends the wait. */
   CompletableFuture<Optional<Result>> watch(Question.Watch watch, Duration timeout);
 
+  /** Watches for a caller that repeats the watch, so an outage may fail it before its timeout. */
+  default CompletableFuture<Optional<Result>> standingWatch(
+      Question.Watch watch, Duration timeout) {
+    return watch(watch, timeout);
+  }
+
   /** Returns a future of the library that never completes, and that knows the library's threads. */
   CompletableFuture<?> neverCompleted();
 

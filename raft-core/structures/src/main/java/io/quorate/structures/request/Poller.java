@@ -43,7 +43,7 @@ public final class Poller {
   public CompletableFuture<Optional<Result>> watch(Question.Watch watch, Duration timeout) {
     Poll poll = new Poll(watch, new CompletableFuture<>());
     CompletableFuture<Optional<Result>> waiting =
-        Failures.attempt(() -> group.watch(watch, timeout));
+        Failures.attempt(() -> group.standingWatch(watch, timeout));
     CompletableFuture<?> unused = poll.change.whenComplete((any, e) -> waiting.cancel(false));
     unused = waiting.whenComplete((answer, failure) -> {
       if (failure == null) {

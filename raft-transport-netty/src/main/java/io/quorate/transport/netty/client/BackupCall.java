@@ -7,13 +7,13 @@ import io.quorate.client.ClientResponse;
 import io.quorate.model.Bytes;
 
 /** A request for a part of a backup. */
-final class BackupCall extends ClientCall<Bytes> {
+public final class BackupCall extends ClientCall<Bytes> {
   private final ReadBackup request;
 
   /** Time from which a failed attempt is not repeated. A slow one may last until the deadline. */
   private final long retriesUntil;
 
-  BackupCall(ReadBackup request, long retriesUntil, long deadline) {
+  public BackupCall(ReadBackup request, long retriesUntil, long deadline) {
     super(deadline);
     this.retriesUntil = retriesUntil;
     this.request = request;

@@ -440,6 +440,9 @@ final class CallDispatcher {
 
   private void repeat(
       ClientCall<?> call, boolean wasReceived, @Nullable ClientResponse response, Backoff backoff) {
+    if (call instanceof WatchCall<?> watch) {
+      watch.onFailure(System.nanoTime());
+    }
     if (isOver(call) || call.heldFailure != null || (wasReceived && !retries)) {
       end(call, () -> call.giveUp(sender.guard()));
     } else if (!(call instanceof CommandCall<?> command)) {

@@ -88,7 +88,7 @@ final class ParkedWatches {
   /** Notes that a server has carried out an attempt of any call. */
   void onSuccess(Attempt attempt) {
     if (attempt.call instanceof WatchCall<?> watch) {
-      watch.lastSuccess = attempt;
+      watch.onSuccess(attempt);
       unpark(watch);
     } else if (!parked.isEmpty()
         && link != null

@@ -317,7 +317,7 @@ public final class RunningClient {
   }
 
   /** Runs the download of a backup on a new thread. */
-  void startBackup(Runnable download) {
+  public void startBackup(Runnable download) {
     backupThreads.newThread(download).start();
   }
 
@@ -327,7 +327,7 @@ public final class RunningClient {
   }
 
   /** Returns the same, but waits for these servers until the deadline. */
-  CompletableFuture<List<ServerReport>> reports(Set<NodeId> awaited, long deadline) {
+  public CompletableFuture<List<ServerReport>> reports(Set<NodeId> awaited, long deadline) {
     return start(StatusCall.report(sender, deadline))
         .thenComposeAsync(
             first -> StatusRound.askAll(sender, timer, first, awaited, deadline), network.loop());

@@ -5,6 +5,7 @@ import io.quorate.Codec;
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
+import io.quorate.client.StandingWatch;
 import io.quorate.client.WatchTimeoutField;
 import io.quorate.wire.Fields;
 import java.util.Optional;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A watch. A server answers as soon as the condition holds, or after a short time that it does not.
  * The client then asks again, and so finds out if that server has lost its cluster. Between its
- * first and its last request, a watch is usually one of the {@link ParkedWatches}.
+ * first and its last request, a {@link StandingWatch} is usually one of the {@link ParkedWatches}.
  */
 public final class WatchCall<A> extends ClientCall<Optional<A>> {
   /** Longest time for which a request waits that is not parked. */
@@ -30,6 +31,9 @@ public final class WatchCall<A> extends ClientCall<Optional<A>> {
   /** Time after the end of the wait in which the last answer can still arrive. */
   private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+  /** Time of failures after which a standing watch ends, so that its caller can report them. */
+  private static final long OUTAGE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
   private final ClientRequest.Ask ask;
   private final Codec<A> answers;
   private final long waitsUntil;
@@ -42,6 +46,9 @@ public final class WatchCall<A> extends ClientCall<Optional<A>> {
   Attempt lastSuccess;
 
   private volatile boolean isParked;
+
+  /** Time of the first failed attempt since the last success, or null. */
+  private @Nullable Long failingSince;
 
   public WatchCall(ClientRequest.Ask ask, Codec<A> answers, long waitsUntil) {
     super(waitsUntil + GRACE_NANOS);
@@ -69,7 +76,9 @@ public final class WatchCall<A> extends ClientCall<Optional<A>> {
 
   /** Lets the next request wait for long. Returns false if this watch is not fit for that. */
   boolean park(long now) {
-    isParked = waitsUntil - now > 2 * WAIT_NANOS && size() <= MAX_PARKED_BYTES;
+    isParked = answers instanceof StandingWatch<?>
+        && waitsUntil - now > 2 * WAIT_NANOS
+        && size() <= MAX_PARKED_BYTES;
     if (future.isDone()) {
       isParked = false; // The thread that has cancelled the watch may have missed the flag.
     }
@@ -92,10 +101,22 @@ public final class WatchCall<A> extends ClientCall<Optional<A>> {
     return ask.question().size();
   }
 
+  void onSuccess(Attempt attempt) {
+    lastSuccess = attempt;
+    failingSince = null;
+  }
+
+  void onFailure(long now) {
+    if (failingSince == null && answers instanceof StandingWatch<?>) {
+      failingSince = now;
+    }
+  }
+
   @Override
   boolean isOver() {
+    boolean isInOutage = failingSince != null && System.nanoTime() - failingSince >= OUTAGE_NANOS;
     // The server keeps the request of a cancelled watch until its time has passed.
-    return (future.isDone() && first == null) || super.isOver();
+    return ((future.isDone() || isInOutage) && first == null) || super.isOver();
   }
 
   @Override

@@ -3,11 +3,15 @@ package io.quorate.transport.netty.client;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.Codec;
+import io.quorate.Query;
 import io.quorate.ReadConsistency;
+import io.quorate.UnavailableException;
 import io.quorate.client.ClientRequest.Ask;
 import io.quorate.client.ClientResponse.Outcome;
+import io.quorate.client.StandingWatch;
 import io.quorate.client.WatchTimeoutField;
 import io.quorate.fixtures.Await;
 import io.quorate.model.Bytes;
@@ -27,6 +31,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 class ParkedWatchesTest {
   private static final Duration HOUR = Duration.ofHours(1);
+  private static final Codec<String> STANDING = new StandingWatch<>(Codec.utf8());
 
   private final ScriptedServers servers = new ScriptedServers();
   private final PatientClient client = new PatientClient(servers.addresses());
@@ -42,8 +47,12 @@ class ParkedWatchesTest {
   }
 
   private CompletableFuture<Optional<String>> watch(Duration timeout) {
+    return watch(STANDING, timeout);
+  }
+
+  private CompletableFuture<Optional<String>> watch(Codec<String> answers, Duration timeout) {
     Ask ask = new Ask("name", ReadConsistency.LINEARIZABLE, Bytes.EMPTY);
-    return client.start(new WatchCall<>(ask, Codec.utf8(), ClientCall.deadlineAfter(timeout)));
+    return client.start(new WatchCall<>(ask, answers, ClientCall.deadlineAfter(timeout)));
   }
 
   private static long secondsOf(Held held) {
@@ -65,6 +74,23 @@ class ParkedWatchesTest {
     assertThat(secondsOf(first)).isEqualTo(2);
     first.answer(Outcome.DONE_WITH_NULL);
     return nextWait(servers.a);
+  }
+
+  @Test
+  @DisplayName("the condition of an application runs every 2 s, because it may read a clock")
+  void ofApplication() throws InterruptedException {
+    var unused = watch(Codec.utf8(), HOUR);
+    assertThat(secondsOf(secondRequest())).isEqualTo(2);
+  }
+
+  @Test
+  @Tag("thorough")
+  @DisplayName("an outage fails a standing watch long before its timeout, and no other watch")
+  void outage() {
+    servers.close();
+    var ofApplication = watch(Codec.utf8(), HOUR);
+    assertThatThrownBy(watch(HOUR)::get).hasCauseInstanceOf(UnavailableException.class);
+    assertThat(ofApplication).isNotDone();
   }
 
   @Test
@@ -123,7 +149,7 @@ class ParkedWatchesTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("thorough")
   @DisplayName("a watch leaves a silent server without any other call or timeout")
   void silent() throws InterruptedException {
     var watch = watch(HOUR);
@@ -155,7 +181,6 @@ class ParkedWatchesTest {
       known.link(known.current()).redial(System.nanoTime() + HOUR.toNanos());
       return true;
     });
-    servers.a.answerHeld();
     assertThat(watch.join()).contains("a");
   }
 
@@ -175,7 +200,7 @@ class ParkedWatchesTest {
   void cancelled() throws InterruptedException {
     servers.setAll(Mode.SLOW);
     try (var real = servers.client().build()) {
-      var watch = real.watch(ScriptedServers.NAME, "", HOUR);
+      var watch = real.watch(new Query<>("name", Codec.utf8(), STANDING), "", HOUR);
       secondRequest();
       watch.cancel(false);
       for (int i = 0; i < 2048; i++) {

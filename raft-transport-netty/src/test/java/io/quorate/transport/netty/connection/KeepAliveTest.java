@@ -6,10 +6,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.quorate.model.NodeId;
 import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.codec.Wire;
+import io.quorate.transport.netty.fixtures.Patient;
+import io.quorate.transport.netty.fixtures.RequestReceiver;
+import io.quorate.transport.netty.handshake.RawEnd;
 import io.quorate.transport.netty.proto.Ping;
+import io.quorate.transport.netty.proto.Welcome;
 import io.quorate.transport.netty.settings.NetworkSettings;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** Both ends of a client's connection with the default settings, in virtual time. */
+/** Both ends of a client's connection, mostly with the default settings and in virtual time. */
 class KeepAliveTest {
   private static final NetworkSettings DEFAULTS = new NetworkSettings.Builder("cluster").build();
 
@@ -157,6 +163,23 @@ class KeepAliveTest {
     assertThat(channel.isOpen()).isTrue();
     serverTicks(1);
     assertThat(connection.whyClosed()).isEqualTo("nothing arrived for 10000 ms");
+  }
+
+  @Test
+  @DisplayName("a server keeps an explicit deadAfter for a client, and tells it in the handshake")
+  void explicitLimit() throws IOException {
+    try (var server = Patient.transport("cluster", NodeId.of("a"))
+        .listen("127.0.0.1:0")
+        .deadAfter(Duration.ofMillis(200))
+        .build()) {
+      server.start(RequestReceiver.of((request, role, responder) -> {}));
+      try (RawEnd client = RawEnd.connect(server.localAddress())) {
+        client.sayHello(RawEnd.clientHello("cluster"));
+        assertThat(client.read().header(Welcome.parser()).getIdleTimeoutMillis())
+            .isEqualTo(200);
+        assertThat(client.isClosedByOther()).isTrue();
+      }
+    }
   }
 
   @Test

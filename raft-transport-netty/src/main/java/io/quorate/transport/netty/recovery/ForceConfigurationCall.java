@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.transport.netty.client;
+package io.quorate.transport.netty.recovery;
 
 import io.quorate.MembershipChangeException;
 import io.quorate.RaftStatus;
@@ -13,6 +13,9 @@ import io.quorate.concurrent.Waits;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
 import io.quorate.spi.RequestFuture;
+import io.quorate.transport.netty.client.AdminCall;
+import io.quorate.transport.netty.client.ClientCall;
+import io.quorate.transport.netty.client.RunningClient;
 import io.quorate.transport.netty.threads.NetworkThread;
 import java.time.Duration;
 import java.util.Collection;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.transport.netty.client;
+package io.quorate.transport.netty.recovery;
 
 import static java.util.Objects.requireNonNull;
 
@@ -22,6 +22,10 @@ import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import io.quorate.spi.RequestFuture;
 import io.quorate.text.FindingKind;
+import io.quorate.transport.netty.client.AdminCall;
+import io.quorate.transport.netty.client.BackupCall;
+import io.quorate.transport.netty.client.ClientCall;
+import io.quorate.transport.netty.client.RunningClient;
 import io.quorate.transport.netty.threads.NetworkThread;
 import io.quorate.wire.Fields;
 import java.io.ByteArrayInputStream;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.transport.netty.client;
+package io.quorate.transport.netty.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

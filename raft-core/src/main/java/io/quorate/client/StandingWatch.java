@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.client;
+
+import io.quorate.Codec;
+import io.quorate.model.Bytes;
+
+/**
+ * A codec of answers that marks a watch which its caller repeats for ever, and whose condition
+ * depends on the state alone. A client parks such a watch at its server, and fails it early in an
+ * outage. Other watches keep asking every 2 s, because their conditions may read a clock.
+ */
+public record StandingWatch<A>(Codec<A> answers) implements Codec<A> {
+  @Override
+  public Bytes encode(A answer) {
+    return answers.encode(answer);
+  }
+
+  @Override
+  public A decode(Bytes bytes) {
+    return answers.decode(bytes);
+  }
+}
