@@ -478,11 +478,23 @@ class WaitCheckTest {
   @Test
   @DisplayName("a leader that waits for its state machine is not challenged")
   void excused() {
+    hasCallers = false;
+    commit = 1;
     follow(B);
-    hear(6);
+    server.step(new Input.RequestsWaiting(10 * T, true, 0, leaderAnswers, null));
+    assertThat(questionAfter(6)).isEqualTo(Signal.CHALLENGE);
     answer(B, Signal.APPLYING);
     answer(C, Signal.SUPPORT);
     assertThat(questionAfter(4)).isEqualTo(Signal.WAITING);
+  }
+
+  @Test
+  @DisplayName("the leader's state machine is no excuse for commits that stay slow")
+  void notExcused() {
+    follow(B);
+    hear(7);
+    answer(B, Signal.APPLYING);
+    assertThat(questionAfter(2)).isEqualTo(Signal.CHALLENGE);
   }
 
   @Test
