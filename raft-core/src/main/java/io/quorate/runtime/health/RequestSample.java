@@ -48,8 +48,11 @@ final class RequestSample {
       previous = now - endedAt < limits.prompt() ? previous : 0;
       return previous;
     }
+    // A timeout sends a client's later commands back, so only a success ends a series.
+    boolean continuesSeries = isTimingOut && open.future().isCompletedExceptionally();
     // On a slow loop, a request can time out before it is seen here for the first time.
-    boolean isDone = isDone(open) && !(now >= open.deadline && open.isExpired());
+    boolean isDone =
+        isDone(open) && !(now >= open.deadline && (open.isExpired() || continuesSeries));
     if (!isDone) {
       double weight = Math.min(1, (double) limits.timeout() / (open.deadline - open.madeAt));
       present = (long) (weight * (now - open.madeAt));
@@ -60,8 +63,7 @@ final class RequestSample {
       previous = present;
       present = 0;
       endedAt = now;
-      // A timeout sends a client's later commands back, so only a success ends a series.
-      isTimingOut = !isDone || (isTimingOut && open.future().isCompletedExceptionally());
+      isTimingOut = !isDone || continuesSeries;
     }
     return Math.max(previous, present);
   }

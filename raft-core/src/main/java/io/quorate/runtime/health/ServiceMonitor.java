@@ -69,8 +69,9 @@ public final class ServiceMonitor {
   /** Time since which the work of failing requests has been slow, or Long.MAX_VALUE. */
   private long slowSince = Long.MAX_VALUE;
 
-  /** Term of the leader whose answers are awaited. */
+  // The term of the leader whose answers are awaited, and when it began.
   private long term;
+  private long termAt = NEVER;
 
   /** A challenge has arrived, for which the core needs news about the leader. */
   private boolean wasChallenged;
@@ -200,6 +201,7 @@ public final class ServiceMonitor {
   private long ofAbandonedWork(long now) {
     if (term != core.term()) {
       term = core.term();
+      termAt = now;
       answers.forEach(AnswerWait::onNewTerm);
     }
     if (!hasTimedOut(now)) {
@@ -231,8 +233,12 @@ public final class ServiceMonitor {
     boolean isSlow = (areFailing || isLoopLate) && ofRequests >= limits.slow();
     long inVain = Math.max(commands.failingFor(isSlow, now), reads.failingFor(isSlow, now));
     // A read on a healthy but distant follower can take three round trips, so a peak proves
-    // nothing.
-    slowSince = isSlow ? Math.min(slowSince, now) : Long.MAX_VALUE;
+    // nothing. Nor does the dip after an election, which restarts the wait for answers.
+    if (isSlow) {
+      slowSince = Math.min(slowSince, now);
+    } else if (now - termAt >= limits.late()) {
+      slowSince = Long.MAX_VALUE;
+    }
     boolean staysSlow = isLoopLate || now - slowSince >= limits.prompt();
     long failing = from(limits.failing(), Math.max(ofRequests, staysSlow ? inVain : 0));
     // Slow commits are no problem while they go on and the callers have time.
