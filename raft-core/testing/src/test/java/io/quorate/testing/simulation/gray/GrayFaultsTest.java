@@ -219,6 +219,43 @@ class GrayFaultsTest {
 
   @Test
   @Tag("slow")
+  @DisplayName("a slow state machine does not excuse a leader whose commits are slow too")
+  void slowCommitsAndApplies() {
+    assertThat(GrayMain.run(System.out::println, "41459").failures()).isEmpty();
+  }
+
+  @Test
+  @Tag("slow")
+  @DisplayName("neither an election nor commands that are sent back hide failing requests")
+  void interruptedEvidence() {
+    assertThat(GrayMain.run(System.out::println, "41013", "41602").failures()).isEmpty();
+  }
+
+  @Test
+  @Tag("thorough")
+  @DisplayName("a server that may stay ready behind a thin link reports its failures")
+  void onlyReported() {
+    assertThat(GrayMain.run(System.out::println, "41324", "41993").failures()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @Tag("thorough")
+  @EnumSource(GrayPlan.Leaders.class)
+  @DisplayName(
+      "idle groups come to rest while a busy one congests the links of each of its leaders")
+  void idleGroupsInOverload(GrayPlan.Leaders leaders) {
+    play(new GrayPlan(
+        1,
+        new GrayFault(Kind.THIN_LINK, 100_000, Target.ALL, Direction.OUT),
+        new GrayPlan.Shape(3, 9, leaders),
+        new GrayPlan.Load(Routing.EVERY_SERVER, 10, 25, 20_000, 1),
+        GrayPlan.Calls.DEFAULT,
+        120,
+        1));
+  }
+
+  @Test
+  @Tag("slow")
   @DisplayName("rarely used groups leave a congested leader together")
   void rarelyUsedGroups() {
     GrayPlan plan = new GrayPlan(

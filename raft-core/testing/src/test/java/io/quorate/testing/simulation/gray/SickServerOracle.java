@@ -82,8 +82,46 @@ record SickServerOracle(Episode episode, NodeId sick, List<Request> own) {
         && episode.fault().amount() < HEARTBEAT_BYTES_PER_SECOND) {
       return Verdict.excused(
           "the sick server is up to 10 s late, on a link too thin for heartbeats");
+    } else if (reports(probe, "not-serving") && awaitsFirstAnswer(probe)) {
+      return Verdict.excused("the sick server only reports, while heartbeats delay all answers");
+    } else if (reports(probe, "degraded") && hasDrained(probe)) {
+      return Verdict.excused("the sick server only reports short timeouts on a drained link");
     }
     return Verdict.failed(probe.at(), sick + " has been ready for 20 s, and cannot serve");
+  }
+
+  private boolean reports(Probe probe, String kind) {
+    return Objects.requireNonNull(probe.reports().get(sick)).health().findings().stream()
+        .anyMatch(finding -> finding.kind().equals(kind));
+  }
+
+  /**
+   * Without an answer, a server cannot rule out a shared slowness. It first asks after 2 s, and the
+   * queue of heartbeats in each direction multiplies that time.
+   */
+  private boolean awaitsFirstAnswer(Probe probe) {
+    GrayFault fault = episode.fault();
+    double overload = (double) HEARTBEAT_BYTES_PER_SECOND / fault.amount();
+    return fault.kind() == GrayFault.Kind.THIN_LINK
+        && fault.direction() == GrayFault.Direction.BOTH
+        && overload > 1
+        && probe.at() - episode.begin() < Episode.SOON + overload * overload * Episode.TIMEOUT / 5;
+  }
+
+  /**
+   * Returns whether a command needs longer on the link than its caller waits, but under a second,
+   * while the link has no lasting queue: reads pass it in time, and the server is ready again.
+   */
+  private boolean hasDrained(Probe probe) {
+    double nanos = 1e9 * episode.plan().load().commandBytes() / episode.fault().amount();
+    Share reads = Share.of(
+        own, request -> request.isRead() && Math.abs(request.at() - probe.at()) < Episode.TIMEOUT);
+    return episode.fault().kind() == GrayFault.Kind.THIN_LINK
+        && nanos > episode.plan().calls().timeout().toNanos()
+        && nanos < 1e9
+        && reads.all() >= MIN_REQUESTS / 2
+        && !reads.isBelow(FAILING_PERCENT)
+        && episode.probes().stream().anyMatch(old -> old.at() < probe.at() && !old.isReady(sick));
   }
 
   private boolean isOutWithinTimeout(Probe probe) {
