@@ -11,11 +11,18 @@ import io.quorate.memory.MemoryLogStorage;
 import io.quorate.memory.MemoryNetwork;
 import io.quorate.model.NodeId;
 import io.quorate.structures.request.NodeGroup;
+import io.quorate.structures.request.Poller;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.Formats;
 import io.quorate.structures.state.Limits;
+import io.quorate.structures.state.Question;
+import io.quorate.structures.state.Result;
 import io.quorate.structures.state.StructuresMachine;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
@@ -49,5 +56,27 @@ class NodeGroupTest {
 
       assertThat(futures).map(future -> future.join().index()).isSorted();
     }
+  }
+
+  @Test
+  @DisplayName("a listener's watch ends in time to reveal an outage, and a user's keeps its time")
+  @SuppressWarnings("unchecked") // The node only records the timeouts of its watches.
+  void timeouts() {
+    List<Object> timeouts = new ArrayList<>();
+    var node = (RaftNode<Command, Result>) Proxy.newProxyInstance(
+        getClass().getClassLoader(), new Class<?>[] {RaftNode.class}, (self, method, arguments) -> {
+          timeouts.add(arguments[1]);
+          return new CompletableFuture<>();
+        });
+    NodeGroup group = new NodeGroup(node, new StructuresMachine(Limits.DEFAULT), null);
+    Poller poller = new Poller(group, new VirtualProcess());
+    Question.Watch watch = new Question.Watch(new Question.CounterValue("c"), 0);
+
+    var unused = poller.watch(watch, Poller.LONG_WAIT);
+    unused = poller.watch(watch, Duration.ofSeconds(1));
+    unused = group.watch(watch, Duration.ofHours(1));
+
+    assertThat(timeouts)
+        .containsExactly(Duration.ofSeconds(30), Duration.ofSeconds(1), Duration.ofHours(1));
   }
 }

@@ -24,6 +24,9 @@ public final class NodeGroup implements Group {
   /** The limit of listeners, unless the node has room for more watches. */
   public static final int MAX_LISTENERS = 1 << 17;
 
+  /** A local watch sleeps through an outage. Only the next one fails, and so causes a warning. */
+  private static final Duration MAX_STANDING = Duration.ofSeconds(30);
+
   private final RaftNode<Command, Result> node;
   private final StructuresMachine machine;
 
@@ -106,6 +109,11 @@ public final class NodeGroup implements Group {
   @Override
   public CompletableFuture<Optional<Result>> watch(Question.Watch watch, Duration timeout) {
     return node.readWhen(() -> machine.answerIfChanged(watch), timeout);
+  }
+
+  @Override
+  public CompletableFuture<Optional<Result>> standingWatch(Question.Watch watch, Duration timeout) {
+    return watch(watch, timeout.compareTo(MAX_STANDING) < 0 ? timeout : MAX_STANDING);
   }
 
   @Override
