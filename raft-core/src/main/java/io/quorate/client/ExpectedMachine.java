@@ -22,4 +22,21 @@ public record ExpectedMachine<R>(Codec<R> results, ClientRequest.Ask probe, Stri
   public R decode(Bytes bytes) {
     return results.decode(bytes);
   }
+
+  /**
+   * A codec of answers that marks a watch which its caller repeats for ever, and whose condition
+   * depends on the state alone. A client parks such a watch at its server, and fails it early in an
+   * outage. Other watches keep asking every 2 s, because their conditions may read a clock.
+   */
+  public record StandingWatch<A>(Codec<A> answers) implements Codec<A> {
+    @Override
+    public Bytes encode(A answer) {
+      return answers.encode(answer);
+    }
+
+    @Override
+    public A decode(Bytes bytes) {
+      return answers.decode(bytes);
+    }
+  }
 }

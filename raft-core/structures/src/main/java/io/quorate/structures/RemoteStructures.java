@@ -8,7 +8,7 @@ import io.quorate.Query;
 import io.quorate.ReadConsistency;
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ExpectedMachine;
-import io.quorate.client.StandingWatch;
+import io.quorate.client.ExpectedMachine.StandingWatch;
 import io.quorate.structures.request.Group;
 import io.quorate.structures.request.ThreadScheduler;
 import io.quorate.structures.session.Session;

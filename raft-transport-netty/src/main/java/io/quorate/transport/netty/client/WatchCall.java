@@ -5,7 +5,7 @@ import io.quorate.Codec;
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
-import io.quorate.client.StandingWatch;
+import io.quorate.client.ExpectedMachine.StandingWatch;
 import io.quorate.client.WatchTimeoutField;
 import io.quorate.wire.Fields;
 import java.util.Optional;

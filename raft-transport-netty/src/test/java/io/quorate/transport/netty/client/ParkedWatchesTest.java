@@ -11,7 +11,7 @@ import io.quorate.ReadConsistency;
 import io.quorate.UnavailableException;
 import io.quorate.client.ClientRequest.Ask;
 import io.quorate.client.ClientResponse.Outcome;
-import io.quorate.client.StandingWatch;
+import io.quorate.client.ExpectedMachine.StandingWatch;
 import io.quorate.client.WatchTimeoutField;
 import io.quorate.fixtures.Await;
 import io.quorate.model.Bytes;
