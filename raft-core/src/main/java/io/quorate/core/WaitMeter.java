@@ -223,8 +223,12 @@ final class WaitMeter implements WaitFacts, WaitVerdict.Meter {
     return degraded != null && degraded.equals(state.role.leader());
   }
 
+  /**
+   * Returns whether commits are prompt, but the state machine is not. Only the leader can tell,
+   * because a follower with callers learns of a commit when the leader has applied it.
+   */
   boolean waitsOnlyForApply() {
-    return forApply >= limits.prompt() && forCommit < limits.slow();
+    return forApply >= limits.prompt() && forCommit < limits.prompt();
   }
 
   @Override

@@ -478,23 +478,11 @@ class WaitCheckTest {
   @Test
   @DisplayName("a leader that waits for its state machine is not challenged")
   void excused() {
-    hasCallers = false;
-    commit = 1;
     follow(B);
-    server.step(new Input.RequestsWaiting(10 * T, true, 0, leaderAnswers, null));
-    assertThat(questionAfter(6)).isEqualTo(Signal.CHALLENGE);
+    hear(6);
     answer(B, Signal.APPLYING);
     answer(C, Signal.SUPPORT);
     assertThat(questionAfter(4)).isEqualTo(Signal.WAITING);
-  }
-
-  @Test
-  @DisplayName("the leader's state machine is no excuse for commits that stay slow")
-  void notExcused() {
-    follow(B);
-    hear(7);
-    answer(B, Signal.APPLYING);
-    assertThat(questionAfter(2)).isEqualTo(Signal.CHALLENGE);
   }
 
   @Test
@@ -503,14 +491,16 @@ class WaitCheckTest {
     server.becomeLeader();
     server.now += T;
     server.receiveAccepted(B, 1);
+    server.settle();
+    assertThat(answerTo(Signal.WAITING, 1)).isEqualTo(Signal.SERVING);
+    server.now += T;
     server.propose("x");
     server.settle();
-    for (Signal expected : List.of(Signal.SERVING, Signal.APPLYING, Signal.WAITING_TOO)) {
-      assertThat(answerTo(Signal.WAITING, 1)).isEqualTo(expected);
-      server.now += T;
-      server.settle();
-    }
-    assertThat(server.core.waits().forCommit()).isEqualTo(3 * T);
+    assertThat(answerTo(Signal.WAITING, 1)).isEqualTo(Signal.APPLYING);
+    server.now += T;
+    server.settle();
+    assertThat(answerTo(Signal.WAITING, 1)).isEqualTo(Signal.WAITING_TOO);
+    assertThat(server.core.waits().forCommit()).isEqualTo(T);
   }
 
   @Test

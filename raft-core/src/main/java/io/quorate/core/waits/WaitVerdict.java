@@ -114,10 +114,8 @@ public final class WaitVerdict {
     boolean staysLate = lateSince != NEVER && now - lateSince >= limits.prompt();
     boolean isCongested = now - congestedAt < limits.slow();
     boolean joins = now - Math.min(slowAt, challengedAt) < limits.slow();
-    // A leader does not see how long messages wait for its loop, so it can miss slow commits.
-    boolean isExcused = now - excusedAt < limits.late() && congestion < limits.late();
     return (staysLate || isCongested || joins || meter.isLeaderDegraded())
         && !meter.isSlowItself()
-        && !isExcused;
+        && now - excusedAt >= limits.late();
   }
 }

@@ -41,6 +41,16 @@ class LoadDrillsTest {
   }
 
   @Test
+  @DisplayName("followers do not take an overloaded state machine of the leader for slow commits")
+  void overloadIsNoCongestion() {
+    for (long seed : List.of(16L, 31L, 45L)) {
+      OverloadDrill drill = OverloadDrill.draw(new SplittableRandom(seed));
+
+      assertThat(drill.overload(drill.start())).isPositive();
+    }
+  }
+
+  @Test
   @DisplayName("300 groups that wait longer than maxApplyStall for a turn do not count as hung")
   void manyGroups() {
     OverloadDrill drill = overload(300, 150, 30);
