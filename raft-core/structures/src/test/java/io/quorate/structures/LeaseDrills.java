@@ -162,14 +162,17 @@ record LeaseDrills(
   private void theLockOfADeadHolderBecomesFree() {
     SimulatedApplication holder = newRemote.get();
     Lease unused = take(holder, "dead");
-    register(holder, "dead");
+    boolean hasEntry = !host.isVersionBlocked(3);
+    if (hasEntry) {
+      register(holder, "dead");
+    }
     SimulatedApplication waiter = members.get(0);
     CompletableFuture<Lease> next = waiter.acquire(waiter.request("dead", true));
     host.runUntil(() -> false, lease() / 3);
     holder.home.process.kill();
     host.runUntil(() -> next.isDone() && isGone("dead"), expiryNanos());
     assertThat(isGone("dead")).as("stuck entry: that of a dead process").isTrue();
-    host.count("entry of a dead process gone");
+    host.count(hasEntry ? "entry of a dead process gone" : "a dead member blocks entries");
     assertThat(next).as("stuck lock: that of a dead holder").isCompleted();
     host.count("dead holder replaced");
   }
