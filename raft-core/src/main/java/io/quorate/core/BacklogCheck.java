@@ -245,16 +245,21 @@ final class BacklogCheck {
   private void compare(Answer others) {
     if (others.smallest() > entries() / 2) {
       state.health.setLagging(false);
-    } else if (isFaster(others.ofMajority())) {
+    } else if (isFaster(others.ofMajority(), 0)) {
       state.health.setLagging(true);
     }
   }
 
   /** Returns whether this server is too slow, and one with this backlog is not ahead by chance. */
-  private boolean isFaster(long otherEntries) {
+  private boolean isFaster(long otherEntries, long headStart) {
     return wait > timeout
         && isWellAhead(otherEntries)
-        && entries() - otherEntries > turns.chanceLead();
+        && entries() - otherEntries > headStart + turns.chanceLead();
+  }
+
+  /** Returns the lead that a former leader can have, because its followers have waited for it. */
+  private long headStart() {
+    return state.log.termAt(state.lastApplied) == state.currentTerm ? 0 : turns.chanceLead();
   }
 
   private boolean isWellAhead(long otherEntries) {
@@ -303,7 +308,7 @@ final class BacklogCheck {
     Progress successor = LeadershipTransfer.successor(state, leader);
     if (successor != null
         && !successor.fullDisk.isFull()
-        && (isFaster(state.commitIndex - successor.readyIndex())
+        && (isFaster(state.commitIndex - successor.readyIndex(), headStart())
             || mayBeFaster(leader, successor))) {
       // Requests wait during a transfer, so one that fails is not repeated at once.
       handOverAt = state.now + PATIENCE * state.options.electionTimeout();

@@ -514,6 +514,21 @@ class BacklogCheckTest {
     assertThat(isLagging()).isEqualTo(turns > 3);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {6, 7})
+  @DisplayName("a new leader with rare turns allows for the head start of its predecessor")
+  void headStart(int turns) {
+    follow();
+    apply(LAST - turns - 3, 0);
+    for (int i = 0; i < 3; i++) {
+      turn(1, 4 * T);
+    }
+    takeOver();
+    report(B, LAST);
+    apply(0, 0);
+    assertThat(successors()).hasSize(turns > 6 ? 1 : 0);
+  }
+
   @Test
   @DisplayName("a leader with rare turns refuses early only if its followers have work too")
   void rareTurnsOfLeader() {
