@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 class LeaseSimulationTest {
   private static final long FIRST = Long.getLong("leases.first", 1);
   private static final long LAST =
-      Long.getLong("leases.last", Boolean.getBoolean("quorate.thorough") ? 12 : 3);
+      Long.getLong("leases.last", Boolean.getBoolean("quorate.thorough") ? 12 : 5);
 
   /** The faults of a shorter run end within about one lease. */
   private static final long MIN_CHAOS_MILLIS = 8000;
