@@ -41,7 +41,7 @@ final class Options {
   @Option(
       names = "--warm-up",
       paramLabel = "<seconds>",
-      description = "Longest warm-up of each candidate (default: 4 to 90, by part).")
+      description = "Longest warm-up of each candidate (default: 4 to 160, by part).")
   private @Nullable Double warmUpSeconds;
 
   @Option(

@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 
 /** A table of the benchmark, with its candidates and loads. */
 enum Part {
-  USUAL_TLS("The usual deployment with mutual TLS", 1, 80),
-  USUAL_ZONES("The usual deployment with a round trip of 2 ms", 1, 80),
-  USUAL("The usual deployment without TLS", 1, 80),
+  USUAL_TLS("The usual deployment with mutual TLS", 1, 160),
+  USUAL_ZONES("The usual deployment with a round trip of 2 ms", 1, 160),
+  USUAL("The usual deployment without TLS", 1, 160),
   OPEN("One group under open load", 1, 60),
   READS("Linearizable reads on the leader", 1, 60),
   GROUPS("100 groups", 1.5, 90),

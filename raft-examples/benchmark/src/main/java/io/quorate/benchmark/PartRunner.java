@@ -88,12 +88,10 @@ final class PartRunner {
   }
 
   private void warmUp(Candidate candidate) throws IOException, InterruptedException {
-    // In a cluster of the previous part, most of the code is compiled already.
-    Duration limit = options.warmUp(part).dividedBy(clusters.isRunning(candidate) ? 4 : 1);
     Cluster cluster = clusters.get(candidate);
     cluster.beginTurn();
     note("warm-up of " + candidate.name() + ": "
-        + WarmUp.run(cluster, part.warmUpLoads(options), limit));
+        + WarmUp.run(cluster, part.warmUpLoads(options), options.warmUp(part)));
     cluster.endTurn();
   }
 

@@ -46,6 +46,8 @@ final class WaitingCallers {
         && failed.get() == 0
         && System.nanoTime() - begin < PATIENCE_NANOS);
     double seconds = (System.nanoTime() - begin) / 1e9;
+    // A server that began later must not have the cluster to itself at the end of its measurement.
+    Thread.sleep(leadIn.toMillis() / 2);
     isOver = true;
     awaitEnd();
     return new LoadResult(
