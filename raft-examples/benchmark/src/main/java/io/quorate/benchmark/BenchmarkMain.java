@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -136,13 +137,18 @@ public final class BenchmarkMain implements Callable<Integer> {
         if (!options.candidates(part).isEmpty() && !options.stages(part).isEmpty()) {
           Results before = results;
           results = before.plus(new PartRunner(part, options, clusters, progress)
-              .run(more -> Files.writeString(file, before.plus(more).toCsv())));
+              .run(more -> save(file, before.plus(more))));
         }
       }
       clusters.keepOnly(List.of());
     }
     progress.println("The results are in " + file);
     return results;
+  }
+
+  private static void save(Path file, Results results) throws IOException {
+    Path next = Files.writeString(Path.of(file + ".tmp"), results.toCsv());
+    Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
   }
 
   private void report(Results results) throws IOException {

@@ -25,6 +25,10 @@ final class Clusters implements AutoCloseable {
     return launcher.directory();
   }
 
+  void requireOpen() {
+    launcher.requireOpen();
+  }
+
   boolean isRunning(Candidate candidate) {
     return running.containsKey(candidate);
   }

@@ -115,6 +115,7 @@ final class PartRunner {
 
   /** Ends the cluster of a peer, or the whole run if Quorate has failed. */
   private void onFailure(Candidate candidate, Exception failure) throws IOException {
+    clusters.requireOpen(); // Ctrl-C kills the servers too, and is no failure of theirs.
     String reason = candidate.name() + " FAILED: " + failure;
     if (candidate.library() == Library.QUORATE) {
       throw new IOException(reason, failure);

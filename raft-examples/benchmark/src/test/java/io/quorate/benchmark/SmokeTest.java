@@ -68,6 +68,27 @@ class SmokeTest {
   }
 
   @Test
+  @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
+  void aKilledPeerStartsAgainAndASignalKeepsTheResults() throws Exception {
+    Process process = start(
+        List.of("./run"), "reads --only SOFAJRaft" + BRIEFLY.replace("--rounds 1", "--rounds 99"));
+    List<String> output = new ArrayList<>();
+    process.inputReader().lines().forEach(line -> {
+      output.add(line);
+      if (line.equals("reads: round 2")) {
+        process.children().forEach(ProcessHandle::destroyForcibly);
+      } else if (line.equals("reads: round 5")) {
+        process.toHandle().destroy();
+      }
+    });
+    process.waitFor();
+
+    assertThat(output).filteredOn(line -> line.contains("SOFAJRaft FAILED")).hasSize(1);
+    assertThat(samples()).last().matches(SmokeTest::hasMainFigure);
+    assertThat(data).isEmptyDirectory();
+  }
+
+  @Test
   void measuresDiscovery() throws Exception {
     try (DiscoveryCosts costs = new DiscoveryCosts(data, Duration.ofSeconds(5))) {
       assertThat(costs.killInstances(1, 2, 3))
@@ -88,16 +109,24 @@ class SmokeTest {
   }
 
   private List<Sample> run(List<String> program, String arguments, int exitCode) throws Exception {
-    List<String> command = new ArrayList<>(program);
-    command.addAll(List.of("--dir=" + data, "--out=" + out));
-    command.addAll(List.of((arguments + BRIEFLY).split(" ", -1)));
-    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-    builder.environment().put("NO_BUILD", "1");
-    Process process = builder.start();
+    Process process = start(program, arguments + BRIEFLY);
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
     assertThat(process.waitFor()).as(output).isEqualTo(exitCode);
     assertThat(data).isEmptyDirectory();
+    return samples();
+  }
+
+  private Process start(List<String> program, String arguments) throws Exception {
+    List<String> command = new ArrayList<>(program);
+    command.addAll(List.of("--dir=" + data, "--out=" + out));
+    command.addAll(List.of(arguments.split(" ", -1)));
+    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+    builder.environment().put("NO_BUILD", "1");
+    return builder.start();
+  }
+
+  private List<Sample> samples() throws Exception {
     return Results.parse(Files.readString(out.resolve("results.csv"))).samples();
   }
 }

@@ -38,6 +38,10 @@ public final class Launcher implements AutoCloseable {
     return workspace.directory();
   }
 
+  public void requireOpen() {
+    workspace.requireOpen();
+  }
+
   Path newDirectory() throws IOException {
     return Files.createTempDirectory(workspace.directory(), "cluster");
   }

@@ -100,15 +100,25 @@ public final class LoadLoop {
 
   /**
    * Does the same as {@link #run}, and records the latencies. A further call extends the
-   * measurement. If no request has ended in that time, the load goes on until one does.
+   * measurement. If no request has ended in that time, the load goes on until one does, or fails
+   * after a further minute.
    */
   public long measure(Duration time) throws InterruptedException {
+    return measure(time, Duration.ofSeconds(END_SECONDS));
+  }
+
+  long measure(Duration time, Duration patience) throws InterruptedException {
+    long deadline = System.nanoTime() + time.plus(patience).toNanos();
     if (seconds == 0) {
       interval = latencies.getIntervalHistogram(interval);
       measuredFrom = System.nanoTime();
     }
     Duration next = time;
     do {
+      if (System.nanoTime() - deadline > 0) {
+        throw new IllegalStateException(
+            "no request has ended within " + patience.toSeconds() + " s");
+      }
       run(next);
       interval = latencies.getIntervalHistogram(interval);
       seconds = (System.nanoTime() - measuredFrom) / 1e9;

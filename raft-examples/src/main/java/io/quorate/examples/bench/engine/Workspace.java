@@ -33,10 +33,15 @@ public final class Workspace implements AutoCloseable {
 
   /** Holds the lock during a start, so that the shutdown hook misses no server. */
   public synchronized void start(Start server) throws IOException {
+    requireOpen();
+    server.run();
+  }
+
+  /** Fails if the servers were stopped, for example after a signal. */
+  public synchronized void requireOpen() {
     if (isClosed) {
       throw new IllegalStateException("the benchmark was stopped");
     }
-    server.run();
   }
 
   @Override

@@ -2,6 +2,7 @@
 package io.quorate.examples.bench.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -19,6 +20,14 @@ class LoadLoopTest {
     LoadLoop loop = LoadLoop.closed(command -> CompletableFuture.runAsync(() -> {}, slow), 1, 8);
     loop.measure(Duration.ofNanos(1));
     assertThat(loop.finish().latencies().getTotalCount()).isPositive();
+  }
+
+  @Test
+  @DisplayName("a target that never answers ends the measurement")
+  void givesUpWithoutAnswers() {
+    LoadLoop loop = LoadLoop.closed(command -> new CompletableFuture<>(), 1, 8);
+    assertThatThrownBy(() -> loop.measure(Duration.ofMillis(1), Duration.ofMillis(30)))
+        .hasMessageContaining("no request has ended");
   }
 
   @Test
