@@ -39,6 +39,7 @@ class RocksDbLogStorageTest {
   }
 
   @TestFactory
+  @Tag("slow")
   Stream<DynamicTest> keepsTheContractWithTinyTables() {
     return checks(TestLogs.TINY);
   }

@@ -31,10 +31,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Servers A and B have several groups, whose clusters have different numbers. */
+@Tag("slow")
 @ExtendWith(LeaksFail.class)
 class ManyGroupsTest {
   private static final NodeId A = NodeId.of("a");

@@ -91,6 +91,7 @@ class TlsTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("the key of a client does not allow to send Raft messages")
   void refusesClientAsNode() throws Exception {
     for (Lane lane : new Lane[] {Lane.LANE_CONSENSUS, Lane.LANE_BULK}) {
@@ -100,6 +101,7 @@ class TlsTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("a client needs a certificate for its role")
   void refusesNodeAsClient() throws Exception {
     assertThat(refusalOf(authority.certificate(1, "a"), RawEnd.clientHello(CLUSTER)))
