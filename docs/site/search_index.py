@@ -13,7 +13,7 @@ from mkdocs.plugins import event_priority
 # The weight of a result, by the beginning of its address. The other pages have the weight 1.
 BOOSTS = {
     ("operate/troubleshooting",): 1.3,
-    ("api/io/quorate/message/", "api/io/quorate/testing/contract/"): 0.3,
+    ("api/io/quorate/message/", "api/io/quorate/testing/contract/", "api/io/quorate/testing/history/"): 0.3,
     ("api/",): 0.6,
     ("design/", "contribute/", "spec/", "CONTRIBUTING", "benchmark", "manual"): 0.3,
     ("CHANGELOG", "operate/early-previews"): 0.2,
