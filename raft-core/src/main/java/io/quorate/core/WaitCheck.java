@@ -118,7 +118,7 @@ final class WaitCheck {
       verdict.onNewTerm();
       announcedAt = state.now;
     }
-    backoff.update(state.role.leader(), meter.calmFor());
+    backoff.update(state.role.leader(), meter.calmFor(), state.now);
     verdict.update(state.now);
     Stance stance = takeStance();
     if (state.now < askAt) {

@@ -39,12 +39,13 @@ public final class WaitBackoff {
   }
 
   /** Notes the present leader, and the time for which all work has been prompt. */
-  public void update(@Nullable NodeId leader, long calmFor) {
+  public void update(@Nullable NodeId leader, long calmFor, long now) {
     if (leader != null && !leader.equals(lastLeader)) {
       moves += lastLeader == null ? 0 : 1;
       lastLeader = leader;
     }
-    if (calmFor >= Math.max(neededCalm, limits.slow())) {
+    // An idle group that adopts the verdict of another one was calm before its replacement too.
+    if (Math.min(calmFor, now - replacedAt) >= Math.max(neededCalm, limits.slow())) {
       moves = 0;
     }
   }

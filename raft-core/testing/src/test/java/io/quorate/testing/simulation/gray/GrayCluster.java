@@ -85,7 +85,7 @@ final class GrayCluster implements AutoCloseable {
   }
 
   void await(String what, BooleanSupplier condition) {
-    long limit = time.now() + Episode.SOON;
+    long limit = time.now() + 2 * setup.config().requestTimeout().toNanos();
     while (!condition.getAsBoolean()) {
       if (time.now() >= limit) {
         throw new IllegalStateException("the healthy cluster does not " + what);

@@ -45,8 +45,12 @@ final class GrayServer implements AutoCloseable {
    *
    * @param sync longest write of a healthy disk
    */
-  record Setup(long memoryBytes, int applyThreads, Keys keys, Duration sync) {
+  record Setup(long memoryBytes, int applyThreads, Keys keys, Duration sync, RaftConfig config) {
     static final Setup DEFAULT = of(CallerProfile.DEFAULT);
+
+    Setup(long memoryBytes, int applyThreads, Keys keys, Duration sync) {
+      this(memoryBytes, applyThreads, keys, sync, RaftConfig.DEFAULT);
+    }
 
     static Setup of(CallerProfile callers) {
       return new Setup(
@@ -54,7 +58,11 @@ final class GrayServer implements AutoCloseable {
     }
 
     Setup with(Keys other) {
-      return new Setup(memoryBytes, applyThreads, other, sync);
+      return new Setup(memoryBytes, applyThreads, other, sync, config);
+    }
+
+    Setup with(RaftConfig other) {
+      return new Setup(memoryBytes, applyThreads, keys, sync, other);
     }
   }
 
@@ -115,7 +123,7 @@ final class GrayServer implements AutoCloseable {
     runtime = isForOneNode
         ? ServerRuntime.forOneNode(resources, workers)
         : ServerRuntime.start(
-            resources, workers, RaftConfig.DEFAULT, null, random.split(), setup.memoryBytes);
+            resources, workers, setup.config, null, random.split(), setup.memoryBytes);
     while (nodes.size() < groups) {
       startNextGroup();
     }
@@ -130,12 +138,12 @@ final class GrayServer implements AutoCloseable {
     NodeSettings<Bytes, Long> settings = new NodeSettings<>(
         new GroupId(nodes.size()),
         new Application<>(machine, Codec.bytes(), CLIENTS, setup.keys == Keys.UNUSED ? null : KEYS),
-        RaftConfig.DEFAULT,
+        setup.config,
         setup.keys == Keys.LATE ? new StartMode.Bootstrap(members) : new StartMode.Seeds(members),
         List.of(),
         Collections.emptyNavigableMap());
-    CoreOptions options = NodeStarter.coreOptions(RaftConfig.DEFAULT)
-        .with(changed -> changed.quiescence = !isForOneNode);
+    CoreOptions options =
+        NodeStarter.coreOptions(setup.config).with(changed -> changed.quiescence = !isForOneNode);
     nodes.add(NodeStarter.start(runtime, settings, options, random.split(), CoreObserver.NONE));
   }
 
