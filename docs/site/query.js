@@ -5,24 +5,25 @@
 {
   const QUERY_MESSAGE = 2;
   const PACKAGE_OR_PREFIX = /\b(?:java|io\.quorate)(?:\.[a-z]+)*\.|\bquorate\./g;
-  const FILLER = /^(?:a|an|the|i|my|is|are|do|does|how|what|why|to|of|in|on|for|with|it|its|that|so|and|but|am|can|if|when|where|which|from|during|than|use|need)$/i;
+  const FILLER = /^(?:a|an|the|i|my|is|are|do|does|how|what|why|to|of|in|on|for|with|it|its|that|so|and|but|am|can|if|when|where|which|from|during|between|across|after|than|use|need)$/i;
   // Without its ending, "corrupted" also finds "corrupt", and "sharding" finds "shard".
-  const ENDING = /^(\w{4,}?)(?:ies|ing|ed|s|y)$/i;
+  const ENDING = /^(\w{4,}?)(?:ies|ing|ed|s)$/i;
   // The manual has one word for each thing, and readers have several.
   const SYNONYMS = new Map(Object.entries({
     node: "server", replica: "server", peer: "server", master: "leader", ssl: "tls", mtls: "tls", cert: "certificate",
-    ram: "heap", oom: "OutOfMemoryError", wal: "log", k8s: "kubernetes", majority: "quorum",
+    ram: "heap", oom: "OutOfMemoryError", wal: "log", k8s: "kubernetes", majority: "quorum", custom: "own",
+    maximum: "limits", option: "setting", renew: "rotate",
   }));
 
   const rewrite = query => {
     const all = query.replace(PACKAGE_OR_PREFIX, " ").match(/\w+(?:\.\d+)*/g) ?? [];
-    const words = all.filter(word => !FILLER.test(word));
+    const words = all.filter(word => all.length === 1 || !FILLER.test(word));
     // A word with a weight must match as a whole. The last word may be unfinished.
     const prefixes = words.filter((word, i) => word.length > 3 || i === words.length - 1);
     const synonyms = words.flatMap(word => SYNONYMS.get(word.toLowerCase().replace(ENDING, "$1")) ?? []);
     return [
       ...words.map(word => word + "^4"),
-      ...synonyms.map(word => word + "^4"),
+      ...synonyms.map(word => word + "^2"),
       ...prefixes.map(word => word.replace(ENDING, "$1")),
     ].join(" ");
   };

@@ -70,7 +70,13 @@ def on_post_build(config):
 
     alerts = re.findall(r"alert: (\w+)", (site / "operate/prometheus-alerts.yml").read_text("utf-8"))
     index["docs"] += [*rows.values(), *javadoc]
+    # The section "Limits" of the page on maps is about maps. The theme searches this field, but does not show it.
+    index["config"]["fields"]["page"] = {"boost": 2.0}
+    titles = {each["location"]: each["title"] for each in index["docs"]}
     for each in index["docs"]:
+        page, _, anchor = each["location"].partition("#")
+        if anchor and not page.startswith("api/"):
+            each["page"] = titles[page] + " " + re.sub(r"s\b", "", titles[page])
         each["boost"] = next((boost for pages, boost in BOOSTS.items() if each["location"].startswith(pages)), 1)
         # The theme ignores the length of a section, so a long one would win by having every word somewhere.
         each["boost"] /= max(1, len(each["text"].split()) / SHORT_SECTION_WORDS) ** 0.2
