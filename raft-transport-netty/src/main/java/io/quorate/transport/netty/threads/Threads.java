@@ -4,7 +4,6 @@ package io.quorate.transport.netty.threads;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.SynchronousQueue;
@@ -19,9 +18,6 @@ import org.jspecify.annotations.Nullable;
 public final class Threads {
   private static final int MAX_WAITING_EVENTS = 1000;
   private static final long IDLE_SECONDS = 10;
-
-  /** Largest number of steps of TLS handshakes that may wait. Each one uses memory. */
-  private static final int MAX_WAITING_HANDSHAKES = 500;
 
   private Threads() {}
 
@@ -58,19 +54,10 @@ public final class Threads {
 
   /**
    * Returns two threads for TLS, so that handshakes continue while the disk with the certificates
-   * hangs. The threads reject handshakes if too many wait. The limit for connections does not help,
-   * because the handshakes of closed connections wait too.
+   * hangs.
    */
   public static ScheduledExecutorService tls(String name) {
-    return new ScheduledThreadPoolExecutor(2, new Factory(name + "-tls")) {
-      @Override
-      public void execute(Runnable handshake) {
-        if (getQueue().size() >= MAX_WAITING_HANDSHAKES) {
-          throw new RejectedExecutionException("too many TLS handshakes wait");
-        }
-        super.execute(handshake);
-      }
-    };
+    return new ScheduledThreadPoolExecutor(2, new Factory(name + "-tls"));
   }
 
   /** Returns the thread that calls the listener. It rejects calls if too many wait. */

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.tls;
 
-import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.ssl.OptionalSslHandler;
@@ -29,13 +29,13 @@ public final class TlsLayer {
 
   private final @Nullable TlsCertificates certificates;
   private final boolean allowsPlain;
-  private final Executor handshakes;
+  private final HandshakeQueue handshakes;
 
   private TlsLayer(
       @Nullable TlsCertificates certificates, boolean allowsPlain, Executor handshakes) {
     this.certificates = certificates;
     this.allowsPlain = allowsPlain;
-    this.handshakes = handshakes;
+    this.handshakes = new HandshakeQueue(handshakes);
   }
 
   /**
@@ -128,9 +128,7 @@ public final class TlsLayer {
       add(
           connection,
           report,
-          allowsPlain
-              ? new PlainOrTls(context)
-              : handler(context, connection.channel().alloc()));
+          allowsPlain ? new PlainOrTls(context) : handler(context, connection.channel()));
     }
   }
 
@@ -138,7 +136,7 @@ public final class TlsLayer {
   public void connect(Connection connection, Consumer<Refusal> report) {
     if (certificates != null) {
       SslContext context = contextsFor(connection, certificates).connecting();
-      add(connection, report, handler(context, connection.channel().alloc()));
+      add(connection, report, handler(context, connection.channel()));
     }
   }
 
@@ -153,8 +151,9 @@ public final class TlsLayer {
     connection.channel().pipeline().addFirst(tls, new TlsFailures(connection, report));
   }
 
-  private SslHandler handler(SslContext context, ByteBufAllocator allocator) {
-    SslHandler handler = context.newHandler(allocator, handshakes);
+  private SslHandler handler(SslContext context, Channel channel) {
+    SslHandler handler = context.newHandler(
+        channel.alloc(), handshakes.forConnection(channel::isOpen, context.isClient()));
     // The timeout of the whole handshake also covers the part of TLS.
     handler.setHandshakeTimeoutMillis(0);
     return handler;
@@ -168,7 +167,7 @@ public final class TlsLayer {
 
     @Override
     protected SslHandler newSslHandler(ChannelHandlerContext ctx, SslContext context) {
-      return handler(context, ctx.alloc());
+      return handler(context, ctx.channel());
     }
   }
 }
