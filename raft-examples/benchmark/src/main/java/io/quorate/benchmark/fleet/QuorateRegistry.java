@@ -58,7 +58,8 @@ record QuorateRegistry(
   public Client connect(Consumer<Boolean> isConnected) {
     Structures structures = RemoteStructures.connect(CLUSTER, lease, client -> {
       client.servers(addresses()).group(GROUP).shareThreadWith(SharedThread.OWNER);
-      tlsOf("client").ifPresent(client::tls);
+      // With the JDK's TLS, the shared thread could not begin their handshakes in time.
+      tlsOf("client").map(Tls::openSsl).ifPresent(client::tls);
     });
     structures.addConnectionListener(
         state -> isConnected.accept(state == ConnectionState.CONNECTED));
