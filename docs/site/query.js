@@ -7,7 +7,7 @@
   const PACKAGE_OR_PREFIX = /\b(?:java|io\.quorate)(?:\.[a-z]+)*\.|\bquorate\./g;
   const FILLER = /^(?:a|an|the|i|my|is|are|do|does|how|what|why|to|of|in|on|for|with|it|its|that|so|and|but|am|can|if|when|where|which|from|during|between|across|after|than|use|need)$/i;
   // Without its ending, "corrupted" also finds "corrupt", and "sharding" finds "shard".
-  const ENDING = /^(\w{4,}?)(?:ies|ing|ed|s)$/i;
+  const ENDING = /^(\w{4,}?)(?:ies|ing|ed|s|(?<=[crt])y)$/i;
   // The manual has one word for each thing, and readers have several.
   const SYNONYMS = new Map(Object.entries({
     node: "server", replica: "server", peer: "server", master: "leader", ssl: "tls", mtls: "tls", cert: "certificate",
@@ -20,7 +20,7 @@
     const words = all.filter(word => all.length === 1 || !FILLER.test(word));
     // A word with a weight must match as a whole. The last word may be unfinished.
     const prefixes = words.filter((word, i) => word.length > 3 || i === words.length - 1);
-    const synonyms = words.flatMap(word => SYNONYMS.get(word.toLowerCase().replace(ENDING, "$1")) ?? []);
+    const synonyms = words.flatMap(word => SYNONYMS.get(word.toLowerCase().replace(/(?<=\w{4})s$/, "")) ?? []);
     return [
       ...words.map(word => word + "^4"),
       ...synonyms.map(word => word + "^2"),
