@@ -13,6 +13,7 @@ import io.quorate.transport.netty.connection.Connection;
 import io.quorate.transport.netty.connection.DialFailure;
 import io.quorate.transport.netty.proto.Refusal;
 import io.quorate.transport.netty.settings.TlsFiles;
+import io.quorate.transport.netty.threads.HandshakeQueue;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.concurrent.Executor;

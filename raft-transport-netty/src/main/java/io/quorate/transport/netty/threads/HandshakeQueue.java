@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.transport.netty.tls;
+package io.quorate.transport.netty.threads;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,8 +17,7 @@ import org.jspecify.annotations.Nullable;
  * left. The steps of closed connections are dropped, so the limit of connections also limits the
  * queue. Safe for use by any thread.
  */
-@NullMarked
-final class HandshakeQueue {
+public final class HandshakeQueue {
   private record Step(Runnable work, BooleanSupplier isOpen, boolean isFirst) {
     boolean isClosed() {
       return !isOpen.getAsBoolean();
@@ -32,7 +30,7 @@ final class HandshakeQueue {
   private final List<Step> steps = new ArrayList<>();
 
   /** Creates a queue for an executor that runs no task on the calling thread. */
-  HandshakeQueue(Executor threads) {
+  public HandshakeQueue(Executor threads) {
     this.threads = threads;
   }
 
@@ -41,7 +39,7 @@ final class HandshakeQueue {
    *
    * @param isOutgoing whether this end has connected, so that the other end has begun already
    */
-  Executor forConnection(BooleanSupplier isOpen, boolean isOutgoing) {
+  public Executor forConnection(BooleanSupplier isOpen, boolean isOutgoing) {
     return new Executor() {
       private volatile boolean hasBegun = isOutgoing;
 
