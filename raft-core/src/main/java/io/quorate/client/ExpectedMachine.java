@@ -27,8 +27,10 @@ public record ExpectedMachine<R>(Codec<R> results, ClientRequest.Ask probe, Stri
    * A codec of answers that marks a watch which its caller repeats for ever, and whose condition
    * depends on the state alone. A client parks such a watch at its server, and fails it early in an
    * outage. Other watches keep asking every 2 s, because their conditions may read a clock.
+   *
+   * @param isReserved whether it takes one of a few places beside those of the other watches
    */
-  public record StandingWatch<A>(Codec<A> answers) implements Codec<A> {
+  public record StandingWatch<A>(Codec<A> answers, boolean isReserved) implements Codec<A> {
     @Override
     public Bytes encode(A answer) {
       return answers.encode(answer);

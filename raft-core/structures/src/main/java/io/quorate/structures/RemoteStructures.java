@@ -47,10 +47,17 @@ public final class RemoteStructures {
           Formats.READ.name(), ReadConsistency.LOCAL, Formats.READ.question().encode(HARMLESS)),
       "does not run the structures: give the client their group, such as .group(1)");
 
-  private static final Query<Question.Watch, Result> STANDING_WATCH = new Query<>(
-      Formats.WATCH.name(), Formats.WATCH.question(), new StandingWatch<>(Formats.WATCH.answer()));
+  private static final Query<Question.Watch, Result> STANDING_WATCH = standingQuery(false);
+  private static final Query<Question.Watch, Result> RESERVED_WATCH = standingQuery(true);
 
   private RemoteStructures() {}
+
+  private static Query<Question.Watch, Result> standingQuery(boolean isReserved) {
+    return new Query<>(
+        Formats.WATCH.name(),
+        Formats.WATCH.question(),
+        new StandingWatch<>(Formats.WATCH.answer(), isReserved));
+  }
 
   /**
    * Returns the structures of a cluster, with a lease of 15 s. Does not wait for a connection.
@@ -103,6 +110,12 @@ public final class RemoteStructures {
     public CompletableFuture<Optional<Result>> standingWatch(
         Question.Watch watch, Duration timeout) {
       return client.watch(STANDING_WATCH, watch, timeout);
+    }
+
+    @Override
+    public CompletableFuture<Optional<Result>> reservedWatch(
+        Question.Watch watch, Duration timeout) {
+      return client.watch(RESERVED_WATCH, watch, timeout);
     }
 
     /** Derives the future from a harmless read, which also opens the connection early. */

@@ -79,7 +79,7 @@ class ListenerTest {
   void waitersThatTakeAllPlacesOfAClientSilenceNoListener() throws Exception {
     try (Site site = new Site(Place.REMOTE)) {
       Await.until(site.other.election("e").campaign("leader")::isLeader);
-      int waiters = RemoteStructures.MAX_LISTENERS + 64 + 10; // 64 more for registrations.
+      int waiters = RemoteStructures.MAX_LISTENERS + 10;
       for (int i = 0; i < waiters; i++) {
         site.subject.election("e").campaign("waiter");
       }

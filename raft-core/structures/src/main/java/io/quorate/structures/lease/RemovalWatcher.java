@@ -117,7 +117,7 @@ final class RemovalWatcher {
     private CompletableFuture<Optional<Result>> watch() {
       CompletableFuture<Optional<Result>> change = isStopped
           ? CompletableFuture.completedFuture(Optional.empty())
-          : poller.watch(new Question.Watch(new Question.Lookup(key), known), Poller.LONG_WAIT);
+          : poller.watchReserved(new Question.Watch(new Question.Lookup(key), known));
       watch = change;
       return change;
     }

@@ -25,6 +25,12 @@ public interface Group {
     return watch(watch, timeout);
   }
 
+  /** Begins a standing watch that takes none of a client's places for listeners and waiters. */
+  default CompletableFuture<Optional<Result>> reservedWatch(
+      Question.Watch watch, Duration timeout) {
+    return standingWatch(watch, timeout);
+  }
+
   /** Returns a future of the library that never completes, and that knows the library's threads. */
   CompletableFuture<?> neverCompleted();
 

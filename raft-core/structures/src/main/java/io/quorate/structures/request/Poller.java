@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Watches that fall back to reads. The room for watches is shared with other users of the client or
@@ -41,9 +42,13 @@ public final class Poller {
    * pause, and completes empty if nothing has changed.
    */
   public CompletableFuture<Optional<Result>> watch(Question.Watch watch, Duration timeout) {
+    return watch(watch, () -> group.standingWatch(watch, timeout));
+  }
+
+  private CompletableFuture<Optional<Result>> watch(
+      Question.Watch watch, Supplier<CompletableFuture<Optional<Result>>> start) {
     Poll poll = new Poll(watch, new CompletableFuture<>());
-    CompletableFuture<Optional<Result>> waiting =
-        Failures.attempt(() -> group.standingWatch(watch, timeout));
+    CompletableFuture<Optional<Result>> waiting = Failures.attempt(start);
     CompletableFuture<?> unused = poll.change.whenComplete((any, e) -> waiting.cancel(false));
     unused = waiting.whenComplete((answer, failure) -> {
       if (failure == null) {
@@ -56,6 +61,11 @@ public final class Poller {
       }
     });
     return poll.change;
+  }
+
+  /** Waits for a long time with a {@link Group#reservedWatch}, and falls back in the same way. */
+  public CompletableFuture<Optional<Result>> watchReserved(Question.Watch watch) {
+    return watch(watch, () -> group.reservedWatch(watch, LONG_WAIT));
   }
 
   private CompletableFuture<?> read(Poll poll) {

@@ -56,7 +56,7 @@ public final class RunningClient {
   private static final int MAX_WATCHES = 2048;
 
   /** Further watches for a client of the structures, whose registrations watch their entries. */
-  private static final int OWN_WATCHES = 64;
+  private static final int RESERVED_WATCHES = 64;
 
   /** Number of bytes of open calls from which they count as a backlog. */
   private static final long BACKLOG_BYTES = 64 << 10;
@@ -70,6 +70,7 @@ public final class RunningClient {
   private final TargetGroup destination;
   private final ListedIdentities identities;
   private final Semaphore watches;
+  private final Semaphore reservedWatches = new Semaphore(RESERVED_WATCHES);
 
   /** The client whose threads and connections this one uses, or null if it has its own. */
   private final @Nullable RunningClient owner;
@@ -118,7 +119,7 @@ public final class RunningClient {
     this.destination = destination;
     this.identities = new ListedIdentities(destination.given());
     this.owner = null;
-    this.watches = new Semaphore(MAX_WATCHES + (destination.machine() == null ? 0 : OWN_WATCHES));
+    this.watches = new Semaphore(MAX_WATCHES);
     String name = "quorate-client-" + settings.clusterId();
     tlsThreads = Threads.tls(name);
     tls = TlsLayer.of(settings.tls(), null, tlsThreads);
@@ -300,11 +301,12 @@ public final class RunningClient {
 
   /** Starts a watch, if there are not too many. */
   public <T> CompletableFuture<Optional<T>> startWatch(WatchCall<T> call) {
-    if (!watches.tryAcquire()) {
+    Semaphore places = call.isReserved() ? reservedWatches : watches;
+    if (!places.tryAcquire()) {
       return RequestFuture.failed(
           new OverloadedException(MAX_WATCHES + " watches of this client wait already"));
     }
-    call.place.set(watches);
+    call.place.set(places);
     if (start(call).isDone()) {
       call.onEnded(); // It may have been refused before the dispatcher has seen it.
     }

@@ -57,6 +57,10 @@ public final class WatchCall<A> extends ClientCall<Optional<A>> {
     this.waitsUntil = waitsUntil;
   }
 
+  boolean isReserved() {
+    return answers instanceof StandingWatch<?> standing && standing.isReserved();
+  }
+
   @Override
   ClientRequest.Action action() {
     return ask;

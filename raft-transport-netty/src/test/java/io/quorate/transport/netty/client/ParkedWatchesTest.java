@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 class ParkedWatchesTest {
   private static final Duration HOUR = Duration.ofHours(1);
-  private static final Codec<String> STANDING = new StandingWatch<>(Codec.utf8());
+  private static final Codec<String> STANDING = new StandingWatch<>(Codec.utf8(), false);
 
   private final ScriptedServers servers = new ScriptedServers();
   private final PatientClient client = new PatientClient(servers.addresses());
