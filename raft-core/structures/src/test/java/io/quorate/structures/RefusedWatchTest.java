@@ -64,6 +64,7 @@ class RefusedWatchTest {
       for (int i = 0; i < RemoteStructures.MAX_LISTENERS; i++) {
         assertThat(map.watch("never", version, HOUR)).isNotDone();
       }
+      assertThat(map.watch("never", version, HOUR)).isCompletedExceptionally();
     }
   }
 
