@@ -22,9 +22,9 @@ hooks:
   - github_markdown.py
   - pages.py
   - search_index.py
+  - search_worker.py
 
 extra_css: [assets/layout.css]
-extra_javascript: [assets/query.js]
 
 theme:
   name: material
@@ -42,16 +42,7 @@ theme:
       scheme: slate
       toggle: {icon: material/weather-sunny, name: Switch to light mode}
 
-plugins:
-  - search:
-      # Also splits code, so that a search for "propose" finds "node.propose(command)".
-      separator: '[\s\-,:;=()\[\]"/@?]+|\.(?!\d)|&[lg]t;'
-      # Keeps the stop words, because they are a part of names such as "no-leader".
-      pipeline: [trimmer]
-      # With the default of 1,000, one word of a query in a title outweighs all its words in a text.
-      fields:
-        title: {boost: 3.0}
-        tags: {boost: 3.0}
+plugins: [search]
 
 markdown_extensions:
   - sane_lists

@@ -52,8 +52,7 @@ def on_files(files, config):
     files.remove(files.get_file_from_path("README.md"))
     files.append(File.generated(config, "overview.html", content=OVERVIEW))
     added = dict(OTHER_PAGES)
-    for name in ("layout.css", "query.js"):
-        added["assets/" + name] = DOCS / "site" / name
+    added["assets/layout.css"] = DOCS / "site/layout.css"
     for file in Path(os.environ["MERMAID"]).iterdir():
         added["assets/mermaid/" + file.name] = file
     for file in JAVADOC.rglob("*"):

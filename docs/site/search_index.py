@@ -1,44 +1,83 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Adds the settings, the alerts and the text of the Javadoc to the search, and ranks the guides first."""
+"""Builds the index of the search from the theme's sections, the rows of some tables, and the Javadoc.
+
+An entry has these fields of plain text, which search/ranking.js weighs:
+  title, text, code  the heading, the prose and the code blocks
+  alias              the name of a finding's alert, or of a setting as a property
+  name               the name of a member with its class, which only a whole query can match
+  page               the title of the entry's page
+  links              the texts of the manual's links to the entry
+  topics             the symptoms and the topics in the tables that lead to the entry
+  messages           the messages that the section quotes
+"""
 
 import json
 import logging
 import re
+from collections import defaultdict
 from html import unescape
 from pathlib import Path
-from urllib.parse import quote
+from urllib.parse import quote, urljoin
 
 from mkdocs.plugins import event_priority
 
-# The weight of a result, by the beginning of its address. The other pages have the weight 1.
+# The weight of an entry, by the first pattern that fits the beginning of its address. The guides have the weight 1.
 BOOSTS = {
-    ("operate/troubleshooting",): 1.3,
-    ("api/io/quorate/message/", "api/io/quorate/testing/contract/", "api/io/quorate/testing/history/"): 0.3,
-    ("api/",): 0.6,
-    ("design/", "contribute/", "spec/", "CONTRIBUTING", "benchmark", "manual"): 0.3,
-    ("CHANGELOG", "operate/early-previews"): 0.2,
+    r"api/io/quorate/(message|testing/contract|testing/history)/": 0.3,
+    r"api/": 0.45,
+    r"design/|contribute/|spec/|CONTRIBUTING|benchmark|manual.html(?!#artifacts)": 0.35,
+    r"CHANGELOG.html#|operate/early-previews": 0.2,
+    r"understand/(exceptions|differences)|tutorial|compatibility": 0.85,
+    r".*#(setting|property|meter|symptom|term)-": 0.9,
+    r"[^#]*$": 1.1,  # the top of a page
 }
-
-SHORT_SECTION_WORDS = 100
 
 # The prefixes of the settings as properties, by the anchors of their sections.
 PREFIXES = {"snapshotpolicybuilder": "snapshots.", "nettytransportbuilder": "transport.", "tls": "transport.tls."}
 
-TABLE_OF_NAMES = re.compile(r"(?s)<tr>\s*<th>(setting|property|meter|symptom)</th>\s*<th>(?:default|type|where to look)</th>.*?</table>")
+TABLE_OF_NAMES = re.compile(
+    r"(?s)<tr>\s*<th>(setting|property|meter|symptom|alert|term)</th>\s*"
+    r"<th>(?:default|type|where to look|meaning)</th>.*?</table>"
+)
+TABLE_OF_LINKS = re.compile(r"(?s)<th>(?:where to look|topic)</th>.*?</table>")
 ROW = re.compile(r"(?s)<tr>(\s*<td>(.*?)</td>(.*?)</tr>)")
+LINK = re.compile(r'(?s)<a href="([^"]+)">(.*?)</a>')
+QUOTED_MESSAGES = re.compile(r'<h3 id="([^"]+)">.*\n<blockquote>((?s:.*?))</blockquote>')
+CODE_BLOCK = re.compile(r"(?s)<pre\b.*?</pre>")
 DESCRIPTION = re.compile(r'(?s)<section class="(?:class|package)-description".*?(<div class="block">.*?)</section>')
 MEMBER = re.compile(r'(?s)<section class="detail" id="([^"]+)">\s*<h3[^>]*>(.*?)</h3>(.*?)</section>')
 
 log = logging.getLogger("mkdocs.hooks.search_index")
 rows = {}
+links = defaultdict(set)
+topics = defaultdict(set)
+messages = {}
 
 
 def on_pre_build(**_):
-    rows.clear()
+    for collected in (rows, links, topics, messages):
+        collected.clear()
 
 
 def on_page_content(html, page, **_):
-    """Makes a result of each setting, meter and symptom, which would otherwise be lost in a long section."""
+    collect_links(html, page)
+    for anchor, quoted in QUOTED_MESSAGES.findall(html):
+        messages[f"{page.url}#{anchor}"] = plain(quoted)
+    return add_rows(html, page)
+
+
+def collect_links(html, page):
+    """Notes what a page calls the sections to which it links, because those are often the words of a reader."""
+    for target, text in LINK.findall(html):
+        links[urljoin(page.url, target)].add(plain(text).lower())
+    for _, first, rest in ROW.findall("".join(TABLE_OF_LINKS.findall(html))):
+        targets, topic = (first, rest) if LINK.search(first) else (rest, first)
+        for target, _ in LINK.findall(targets):
+            topics[urljoin(page.url, target)].add(plain(topic))
+
+
+def add_rows(html, page):
+    """Makes an entry of each row that names a thing, which would otherwise be lost in a long section."""
 
     def with_anchor(row, table):
         kind = table[1]
@@ -48,12 +87,9 @@ def on_page_content(html, page, **_):
         while f"{page.url}#{anchor}" in rows:
             anchor += "_"
         location = f"{page.url}#{anchor}"
-        rows[location] = entry(location, name, row[3])
-        # This is the spelling of Prometheus or of Spring.
-        spelling = name.replace(".", "_") if kind == "meter" else re.sub(r"(?<=[a-z])(?=[A-Z])", "-", name).lower()
-        spelling = PREFIXES.get(section, "") + spelling
-        if spelling.lower() != name.lower():
-            rows[location]["tags"] = [spelling]
+        rows[location] = entry(location, row[2], row[3])
+        if section in PREFIXES:
+            rows[location]["alias"] = PREFIXES[section] + name
         return f'<tr id="{anchor}">{row[1]}'
 
     return TABLE_OF_NAMES.sub(lambda table: ROW.sub(lambda row: with_anchor(row, table), table[0]), html)
@@ -64,27 +100,25 @@ def on_post_build(config):
     site = Path(config.site_dir)
     file = site / "search/search_index.json"
     index = json.loads(file.read_text("utf-8"))
+    sections = [entry(each["location"], each["title"], each["text"]) for each in index["docs"]]
     javadoc = [each for page in sorted(site.glob("api/io/**/*.html")) for each in javadoc_entries(page, site)]
-    if not rows or not any(each["title"] == "propose" for each in javadoc):
-        log.warning("the search lacks the settings or the Javadoc, whose HTML may have changed")
+    if not rows or not topics or not any(each["title"] == "propose" for each in javadoc):
+        log.warning("the search lacks the tables or the Javadoc, whose HTML may have changed")
 
+    index["docs"] = [*sections, *rows.values(), *javadoc]
     alerts = re.findall(r"alert: (\w+)", (site / "operate/prometheus-alerts.yml").read_text("utf-8"))
-    index["docs"] += [*rows.values(), *javadoc]
-    # The section "Limits" of the page on maps is about maps. The theme searches this field, but does not show it.
-    index["config"]["fields"]["page"] = {"boost": 2.0}
     titles = {each["location"]: each["title"] for each in index["docs"]}
     for each in index["docs"]:
-        page, _, anchor = each["location"].partition("#")
-        if anchor and not page.startswith("api/"):
-            each["page"] = titles[page] + " " + re.sub(r"s\b", "", titles[page])
-        each["boost"] = next((boost for pages, boost in BOOSTS.items() if each["location"].startswith(pages)), 1)
-        # The theme ignores the length of a section, so a long one would win by having every word somewhere.
-        each["boost"] /= max(1, len(each["text"].split()) / SHORT_SECTION_WORDS) ** 0.2
-        if "#" not in each["location"]:
-            each["boost"] *= 0.6  # The theme counts the top of a page 2.5 times or more.
-        alert = "Quorate" + each["location"].removeprefix("operate/troubleshooting.html#").title().replace("-", "")
+        location = each["location"]
+        page, _, anchor = location.partition("#")
+        each["page"] = titles[page] if anchor else ""
+        each["links"] = ". ".join(sorted(links[location]))
+        each["topics"] = ". ".join(sorted(topics[location]))
+        each["messages"] = messages.get(location, "")
+        each["boost"] = next((boost for pattern, boost in BOOSTS.items() if re.match(pattern, location)), 1)
+        alert = "Quorate" + location.removeprefix("operate/troubleshooting.html#").title().replace("-", "")
         if alert in alerts:
-            each["tags"] = [alert]
+            each["alias"] = alert
     file.write_text(json.dumps(index, separators=(",", ":")), "utf-8")
 
 
@@ -104,7 +138,7 @@ def javadoc_entries(page, site):
         comment = text.partition('<div class="block">')[2]
         is_generated = title in ("equals", "hashCode", "toString", "values", "valueOf") or "record component" in comment
         if comment and not is_generated and "Description copied from" not in comment:
-            yield entry(f"{location}#{quote(unescape(anchor))}", title, comment)
+            yield entry(f"{location}#{quote(unescape(anchor))}", title, comment) | {"name": f"{name}.{title}"}
 
 
 def add_anchors(page):
@@ -119,8 +153,9 @@ def add_anchors(page):
 
 
 def entry(location, title, html):
-    return {"location": location, "title": plain(title), "text": f"<p>{plain(html)}</p>"}
+    code = " ".join(CODE_BLOCK.findall(html))
+    return {"location": location, "title": plain(title), "text": plain(CODE_BLOCK.sub(" ", html)), "code": plain(code)}
 
 
 def plain(html):
-    return " ".join(re.sub(r"<[^>]*>", "", html).split())
+    return " ".join(unescape(re.sub(r"<[^>]*>", "", html)).split())
