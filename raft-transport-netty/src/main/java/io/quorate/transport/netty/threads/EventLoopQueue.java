@@ -52,7 +52,8 @@ public final class EventLoopQueue<T> {
     schedule();
   }
 
-  private void schedule() {
+  /** Lets the loop take the items and end a burst, also if no item waits. */
+  public void schedule() {
     if (scheduled.compareAndSet(false, true)) {
       try {
         wakeLoop.run();
