@@ -23,7 +23,7 @@ function clausesOf(query, index) {
   return [
     ...words.map((_, i) => wordClause(words[i - 1], words[i], words[i + 1], index)),
     ...words.slice(1).map((word, i) => pairClause(stem(words[i]), stem(word))),
-    ...namesOf(text).map(name => clause(name, 1, [])),
+    ...namesOf(text).map(name => clause(stem(name), 1, [])),
     clause(exactTermOf(text), 1, []),
   ];
 }
@@ -31,14 +31,14 @@ function clausesOf(query, index) {
 function wordClause(previous, word, next, index) {
   const term = stem(word);
   const phrases = [[previous, word], [word, next]].filter(phrase => phrase.every(Boolean));
-  const completions = next ? [] : completionsOf(word);
+  const completions = next ? [] : completionsOf(word, index.vocabulary);
   return clause(term, 1, [
     ...weigh(completions, index.has(term) ? COMPLETION_WEIGHT : SYNONYM_WEIGHT),
     ...weigh([
       ...synonymsOf(term),
       ...phrases.flatMap(phrase => synonymsOf(phrase.map(stem).join(" "))),
       ...phrases.map(phrase => stem(phrase.join(""))), // "time out" finds "timeout"
-      ...splitsOf(word), // "rollback" finds "roll back"
+      ...splitsOf(word, index.vocabulary), // "rollback" finds "roll back"
     ], SYNONYM_WEIGHT),
   ]);
 }
@@ -64,12 +64,12 @@ function synonymsOf(term) {
   return synonyms.get(term) ?? [];
 }
 
-function completionsOf(prefix) {
-  return [...stems].filter(([word]) => word.startsWith(prefix)).map(([, term]) => term);
+function completionsOf(prefix, vocabulary) {
+  return [...vocabulary].filter(word => word.startsWith(prefix)).map(stem);
 }
 
-function splitsOf(word) {
+function splitsOf(word, vocabulary) {
   return [...word].map((_, at) => [word.slice(0, at), word.slice(at)])
-    .filter(parts => parts.every(part => part.length > 1 && stems.has(part)))
+    .filter(parts => parts.every(part => part.length > 1 && vocabulary.has(part)))
     .map(parts => parts.map(stem).join(" "));
 }

@@ -19,6 +19,8 @@ const HALF_SATURATION = 2.5;
 const COVERAGE_BONUS = 0.4;
 
 class Index {
+  /** The words of the entries, before stemming. */
+  vocabulary = new Set();
   #size;
   /** The weighted frequency of each term in each entry that has it. */
   #frequencies = new Map();
@@ -27,7 +29,7 @@ class Index {
     this.#size = entries.length;
     for (const entry of entries) {
       for (const [field, {weight, usualLength, lengthEffect}] of Object.entries(FIELDS)) {
-        const terms = termsOf(entry[field] ?? "");
+        const terms = termsOf(entry[field] ?? "", word => this.#learn(word));
         const frequency = weight / (1 - lengthEffect + lengthEffect * terms.length / usualLength);
         terms.forEach(term => this.#add(term, entry, frequency));
       }
@@ -56,6 +58,12 @@ class Index {
     return [...sums]
       .map(([entry, sum]) => ({entry, score: sum.score * entry.boost * (1 + COVERAGE_BONUS * sum.covered / whole)}))
       .sort((a, b) => b.score - a.score);
+  }
+
+  /** Adds a word to the vocabulary, and returns its stem. */
+  #learn(word) {
+    this.vocabulary.add(word);
+    return stem(word);
   }
 
   #add(term, entry, frequency) {

@@ -10,7 +10,7 @@ const STOP_WORDS = new Set(`a about also am an and any are as at be been but by 
   their them then there these they this to via vs want was way we were what when where which why will with would
   you your`.split(/\s+/));
 
-/** The stem of each word that has occurred. */
+/** A cache, which also has the words of earlier queries. The vocabulary is in the index. */
 const stems = new Map();
 
 function stem(word) {
@@ -29,9 +29,9 @@ function wordsOf(text) {
     .filter(word => !STOP_WORDS.has(word));
 }
 
-/** Returns a term for each whole name in camel case. */
+/** Returns each whole name in camel case as one word. */
 function namesOf(text) {
-  return (text.match(WORD) ?? []).filter(word => CAMEL_HUMP.test(word)).map(name => stem(name.toLowerCase()));
+  return (text.match(WORD) ?? []).filter(word => CAMEL_HUMP.test(word)).map(name => name.toLowerCase());
 }
 
 /** Returns the term by which a whole query finds the entry of that name, in any style: "a.b", "a-b" or "aB". */
@@ -40,8 +40,8 @@ function exactTermOf(text) {
 }
 
 /** Returns all terms under which a text is found: its words, each two neighbours among them, and its names. */
-function termsOf(text) {
-  const words = wordsOf(text).map(stem);
+function termsOf(text, stemOf = stem) {
+  const words = wordsOf(text).map(stemOf);
   const pairs = words.slice(1).map((word, i) => `${words[i]} ${word}`);
-  return [...words, ...pairs, ...namesOf(text)];
+  return [...words, ...pairs, ...namesOf(text).map(stemOf)];
 }
