@@ -26,6 +26,7 @@ BOOSTS = {
     r"api/io/quorate/(message|testing/contract|testing/history)/": 0.3,
     r"api/": 0.45,
     r"design/|contribute/|spec/|CONTRIBUTING|benchmark|manual.html(?!#artifacts)": 0.35,
+    r"examples.html#": 0.5,
     r"CHANGELOG.html#|operate/early-previews": 0.2,
     r"understand/(exceptions|differences)|tutorial|compatibility": 0.85,
     r".*#(setting|property|meter|symptom|term)-": 0.9,

@@ -19,8 +19,12 @@ const SYNONYMS = `
   purge, erase, clear, reset, destroy > delete, wipe
   rebuild, resync, reinstall, reimage, reprovision > wipe, lost disk
   grow, expand, join, scale > add
+  add, added
+  another, additional, extra, fourth, fifth > new
+  horizontal, scale out > shard
   swap, substitute > replace
   move, handover, hand over, handoff, step down > transfer
+  change leader, switch leader, force election, trigger election > transfer
   rebalance, balance > spread, balance
   prefer, pin, favour, favor > priority
   abort, interrupt > cancel
@@ -34,9 +38,11 @@ const SYNONYMS = `
   clean, cleanly, orderly > graceful
 
   crash, die, dead, kill
+  died > die, dead, crash
   crash, halt > stop
   failed, broken, offline > dead, down
   fail, failure
+  survive, tolerate
   reach, connect
   outage, unavailable, downtime
   power outage, power loss, power cut, blackout > power failure
@@ -60,6 +66,7 @@ const SYNONYMS = `
   latency, sluggish > slow
   slower, slowly, slowness, slowdown > slow
   fast, faster, speed, throughput, performance, benchmark
+  improve, optimize, optimise > performance, faster
   tps, qps, ops, per second > throughput, per second
   p99, p95, p50, quantile, histogram, tail latency > percentile
   throttle, rate limit > rate, bytes per, backpressure
@@ -72,10 +79,11 @@ const SYNONYMS = `
   cap, quota, bound > limit
   min, minimum
   big, bigger, huge, large, larger > large, size, exceed
+  big, bigger, huge, not fit > larger
   number, count, many
   frequency, often, period, interval
 
-  capacity, hardware, requirement, resource, footprint > sizing
+  capacity, hardware, requirement, resource, footprint, usage, consumption > sizing
   ram, memory, xmx > heap, memory
   oom, oomkilled, out memory > OutOfMemoryError
   leak > grow, memory
@@ -96,6 +104,7 @@ const SYNONYMS = `
   kept, keep
   taken, took, take
   written, wrote, write
+  sent, send
   thrown, threw, throw
   held, hold, holder
   chosen, choose
@@ -129,6 +138,7 @@ const SYNONYMS = `
   cert, x509, pem > certificate
   p12, pfx, pkcs12, jks > key store
   secret, passphrase, credential > password
+  login, username > authentication, certificate
   ca, authority
   renew, reload, replace, refresh > rotate
   auth, authenticate, authorization, permission, acl, rbac, role, access control > roles, rights
@@ -149,10 +159,11 @@ const SYNONYMS = `
   dockerfile > image
   pvc, persistent volume > volume
   crashloopbackoff > crash loop
-  datacenter, data center, dc, zone, az, region, geo, wan > datacenter, region, wan
+  datacenter, data center, dc, zone, az, region, geo, wan, country, continent > datacenter, region, wan
   ip, host, hostname, dns, endpoint > address, host
   metadata, label > attribute, tag
   bind > listen
+  laptop, localhost > one machine, loopback
   lb, ingress, nginx, haproxy > load balancer, proxy
   mesh, istio, envoy > sidecar, proxy
   keepalive, keep alive > ping, idle
@@ -163,9 +174,10 @@ const SYNONYMS = `
 
   metric, meter, gauge, stats, statistics > metric, meter
   observability > monitoring, metrics
+  datadog, statsd, cloudwatch, influxdb > micrometer
   debug, diagnose > troubleshooting
   alarm, alertmanager > alert
-  logback, log4j, logger > slf4j, logger
+  logback, log4j, logger, log level, debug log, verbose > slf4j, logger
   jfr, profiling > flight recorder
   otel > opentelemetry
   healthcheck, healthy, unhealthy > health
@@ -196,12 +208,13 @@ const SYNONYMS = `
   query, read
   eventual, outdated > stale
   strong, strongly, consistent > linearizable
-  serialize, deserialize, encode, marshal, kryo, avro > codec, serialize
+  serialize, deserialize, encode, marshal, kryo, avro, protobuf, protocol buffers, gson > codec, serialize
   pojo, dto > record, class
   property > field
   fsm > state machine
   db, postgres, postgresql, mysql > database
   ddl, schema
+  column, alter table, create table, create index > schema
   orm, hibernate, jpa > jdbc
   autoincrement, auto increment > identity column, generated id
 
@@ -213,6 +226,9 @@ const SYNONYMS = `
   mutex, mutual exclusion > lock
   owner > holder
   unlock, release
+  unlock > free
+  break lock, steal lock > force release
+  orphaned, abandoned > stuck
   active passive, active standby > leader election
   zombie, old leader > deposed, fencing
   epoch > term, fencing token
@@ -226,7 +242,7 @@ const SYNONYMS = `
   subscribe, notify, notification, callback, hook, observe, event > listener, watch, callback
   listen, watch
   watcher > watch
-  stream, cdc, event sourcing, publish event, outbox, rabbitmq, consume, tail > change feed
+  stream, cdc, event sourcing, publish event, outbox, rabbitmq, consume, tail, pubsub, pub sub > change feed
   email > mail, side effect
   registry > register, discovery
   deregister, unregister > registration
@@ -268,5 +284,6 @@ const SYNONYMS = `
   newer, latest > new
   2, two
   3, three
+  4, four
   5, five
 `;
