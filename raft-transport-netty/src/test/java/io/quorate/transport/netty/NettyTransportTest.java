@@ -36,8 +36,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.DisplayName;
@@ -111,11 +113,16 @@ class NettyTransportTest {
   @Test
   @DisplayName("sends a message whose flush waits for a task before it closes")
   void flushesBeforeClosing() throws Exception {
+    CompletableFuture<Void> closed = new CompletableFuture<>();
     assertLastMessageArrives(a -> {
-      Thread closer = new Thread(a::close);
+      Thread closer = new Thread(() -> {
+        a.close();
+        closed.complete(null);
+      });
       closer.start();
       Await.value(closer::getState, Thread.State.TIMED_WAITING::equals);
     });
+    assertThat(closed).succeedsWithin(Await.LIMIT);
   }
 
   /** Queues a message, a task and the end of the link, before the network thread takes any. */
@@ -125,11 +132,14 @@ class NettyTransportTest {
       assertThat(recorderOfA.nextEvent()).isEqualTo("connected b");
       Message last = vote(A, B, 5);
       Executor thread = recorderOfA.offeredThread();
+      Semaphore counted = new Semaphore(0);
       thread.execute(() -> {
+        counted.acquireUninterruptibly(); // A flush only waits for tasks that have been counted.
         a.send(List.of(last));
         thread.execute(() -> {});
         endLink.accept(a);
       });
+      counted.release();
       assertThat(recorderOfB.nextMessage()).isEqualTo(last);
     }
   }

@@ -169,6 +169,19 @@ public final class Connection {
     channel.close();
   }
 
+  /** Sends the written frames as far as the socket takes them at once, and closes it. */
+  public void flushAndClose(String why) {
+    noteClosing(why);
+    try {
+      if (!isClosed()) {
+        flush();
+      }
+    } catch (OutOfMemoryError e) {
+      // The frames are lost, like those that the socket does not take.
+    }
+    close(why);
+  }
+
   /** Closes the connection after this time, unless it ends earlier. */
   public void closeAfter(Duration time, String why) {
     Future<?> timer =

@@ -122,7 +122,7 @@ public final class Outgoing {
 
   /** Sends the messages so far before any later task of the loop can close their connections. */
   public void flushBeforeClose() {
-    onLoop(() -> {});
+    onLoop(this::flush);
   }
 
   private void flush() {
@@ -245,13 +245,9 @@ public final class Outgoing {
     return told.proved ? List.of(given) : List.of(given, told.address);
   }
 
-  /** Flushes before the task, because it may end a link whose flush has been postponed. */
   private void onLoop(Runnable task) {
     try {
-      loop.execute(() -> {
-        flush();
-        task.run();
-      });
+      loop.execute(task);
     } catch (RejectedExecutionException e) {
       LOG.debug("the links stay as they are, because the transport is closed");
     }

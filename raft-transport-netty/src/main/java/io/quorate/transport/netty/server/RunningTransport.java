@@ -250,8 +250,11 @@ public final class RunningTransport {
 
   public void close() {
     closed = true;
-    outgoing.flushBeforeClose();
-    network.shutdown();
-    executors.forEach(ExecutorService::shutdown);
+    try {
+      outgoing.flushBeforeClose();
+    } finally {
+      network.shutdown();
+      executors.forEach(ExecutorService::shutdown);
+    }
   }
 }

@@ -10,7 +10,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  * messages, so a flush waits for a task that is already queued. The messages of both then share one
  * system call and one TLS record, and wake the other server once.
  *
- * <p>A flush never waits for a timer, and is not postponed twice in a row.
+ * <p>A flush never waits for a timer, and is not postponed twice in a row. The loop may read its
+ * sockets before it comes to the task.
  */
 public final class OfferedThread implements Executor {
   private final EventLoop loop;
