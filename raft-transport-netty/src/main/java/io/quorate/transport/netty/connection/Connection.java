@@ -176,16 +176,18 @@ public final class Connection {
       if (!isClosed()) {
         flush();
       }
-    } catch (OutOfMemoryError e) {
-      // The frames are lost, like those that the socket does not take.
+    } catch (Throwable e) {
+      FrameHandler.logClosed(this, e);
+    } finally {
+      close(why);
     }
-    close(why);
   }
 
   /** Closes the connection after this time, unless it ends earlier. */
   public void closeAfter(Duration time, String why) {
-    Future<?> timer =
-        channel.eventLoop().schedule(() -> close(why), time.toNanos(), TimeUnit.NANOSECONDS);
+    Future<?> timer = channel
+        .eventLoop()
+        .schedule(() -> flushAndClose(why), time.toNanos(), TimeUnit.NANOSECONDS);
     channel.closeFuture().addListener(closed -> timer.cancel(false));
   }
 
