@@ -29,6 +29,17 @@ final class Attempt implements RequestSender.Handler {
     return equals(call.first) && call.second == null;
   }
 
+  /**
+   * A command that has queued in the client may have only milliseconds for its last attempt, in
+   * which a busy server completes nothing. So the whole time of the command counts.
+   */
+  @Override
+  public long judgedSince(long sentAt, long limit) {
+    return call instanceof CommandCall<?> command && limit == call.deadline
+        ? command.madeAt
+        : sentAt;
+  }
+
   @Override
   public void onAnswer(@Nullable ClientResponse response, @Nullable Throwable failure) {
     owner.onEnd(this, response, failure);

@@ -15,6 +15,8 @@ import io.quorate.wire.Fields;
 
 /** A command for the state machine. */
 public final class CommandCall<R> extends ClientCall<Applied<R>> implements ClientSession.Call {
+  final long madeAt = System.nanoTime();
+
   private final RetriedCommand command;
   private final Codec<R> results;
 

@@ -55,6 +55,11 @@ final class RequestSender {
   /** Receives the end of a request, on the event loop: a response, or why there is none. */
   interface Handler {
     void onAnswer(@Nullable ClientResponse response, @Nullable Throwable failure);
+
+    /** If the request times out, its server has failed unless it has helped since this time. */
+    default long judgedSince(long sentAt, long limit) {
+      return sentAt;
+    }
   }
 
   /** What the silence or the failure of a server means for a request. */
@@ -444,8 +449,9 @@ final class RequestSender {
         if (!(request.action() instanceof Status)) {
           servers.onHelped(server, now);
         }
-      } else if (now - madeAt >= TimeUnit.MILLISECONDS.toNanos(request.timeoutMillis())) {
-        servers.onSlow(server, madeAt, now);
+      } else if (now - deadlineNanos >= 0
+          || now - madeAt >= TimeUnit.MILLISECONDS.toNanos(request.timeoutMillis())) {
+        servers.onSlow(server, handler.judgedSince(madeAt, deadlineNanos), now);
       } else {
         servers.onFailed(server, now);
       }

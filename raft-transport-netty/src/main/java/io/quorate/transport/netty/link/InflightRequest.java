@@ -18,7 +18,7 @@ public abstract class InflightRequest implements Batch.Item {
   protected final long madeAt;
 
   /** Latest time for the response. */
-  final long deadlineNanos;
+  protected final long deadlineNanos;
 
   /** True if the server may have received the request. */
   protected boolean sent;
