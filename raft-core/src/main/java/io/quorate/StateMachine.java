@@ -129,7 +129,14 @@ public interface StateMachine<C, R> {
 
   /**
    * Returns a number that depends on the whole state, such as a hash that {@link #apply} keeps up
-   * to date. Two equal states must have the same digest, also after {@link #restore}.
+   * to date. Two equal states must have the same digest, also after {@link #restore}, in another
+   * process and in your next release.
+   *
+   * <p>So hash single values of the state, such as numbers, strings and the {@code name()} of an
+   * enum. <b>The {@code hashCode()} of an enum or an array is an identity hash</b>, which differs
+   * between processes, also inside a record or a collection. The hash of a whole record, or of its
+   * encoded bytes, also changes with a new field. If your digest has used such a hash, correct it,
+   * and raise {@link RaftConfig.Builder#digestVersion} on each server together with that release.
    *
    * <p>The servers compare their digests about once a second. If a state differs from that of the
    * leader, {@link RaftListener#onStateDiffers} and {@link RaftNode#status} say since which

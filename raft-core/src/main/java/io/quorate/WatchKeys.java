@@ -22,7 +22,7 @@ import io.quorate.runtime.read.Watches;
  * }</pre>
  *
  * <p>A key is any object whose {@code hashCode} follows from its value, such as a string or a
- * record, but not an array. The library neither keeps nor replicates it.
+ * record, but not an array or a record with one. The library neither keeps nor replicates it.
  *
  * <p>Call both methods on the thread on which the library has called your code. On any other
  * thread, such as that of a unit test, they do nothing.

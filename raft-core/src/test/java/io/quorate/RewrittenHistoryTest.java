@@ -102,6 +102,15 @@ class RewrittenHistoryTest {
   }
 
   @Test
+  @DisplayName("the message names identity hashes, which differ although the code is unchanged")
+  void identityHash() throws IOException {
+    depositAndClose();
+
+    assertThatThrownBy(() -> balanceAfterStart(10))
+        .hasMessageContainingAll("identity hash", "enum's name()", "and raise digestVersion");
+  }
+
+  @Test
   @DisplayName("a single server raises no version and takes no snapshot before the last comparison")
   void wayBackStaysOpen() throws IOException {
     try (RaftNode<Long, Long> node = start(new Account(0))) {

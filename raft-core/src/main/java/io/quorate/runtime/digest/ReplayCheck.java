@@ -145,7 +145,10 @@ public final class ReplayCheck {
           + (isStateOnDisk
               ? ", but the state on disk may need a repair first."
               : ": this start has changed no data.")
-          + " If digest() has changed on purpose, raise the setting digestVersion. See \"The replay"
+          + " If digest() has changed on purpose, raise the setting digestVersion. If the code is"
+          + " unchanged, digest() may use an identity hash, such as the hashCode() of an enum, an"
+          + " array or a record with one of them, and no earlier release helps: hash values such as"
+          + " the enum's name() instead, and raise digestVersion. See \"The replay"
           + " differs\" in docs/operate/recovery.md";
       throw new NodeFailure(what, Remedy.REPAIR);
     }
