@@ -99,9 +99,7 @@ class FormatPromiseTest extends WithDatabase {
     db.close();
 
     List<Path> archives = new ArrayList<>(List.of(STORED.zip(directory)));
-    if (Files.exists(Frozen.REPOSITORY.resolve("raft-core/sqlite/src/test/resources/formats"))) {
-      archives.addAll(STORED.files());
-    }
+    archives.addAll(STORED.files());
     for (Path archive : archives) {
       Path copy = Files.createTempDirectory(home, "release");
       Frozen.unzip(archive, copy);

@@ -50,8 +50,12 @@ class AfterUpgradeTest {
 
       assertThat(Program.run("tool", release("preview-3"), directory, status))
           .doesNotContain("version 1, so");
-      for (Jars jars :
-          List.of(release("preview-4"), release("preview-5"), release("preview-6"), Jars.today())) {
+      for (Jars jars : List.of(
+          release("preview-4"),
+          release("preview-5"),
+          release("preview-6"),
+          release("preview-7"),
+          Jars.today())) {
         assertThat(Program.run("tool", jars, directory, status)).contains("version 1, so");
       }
     }

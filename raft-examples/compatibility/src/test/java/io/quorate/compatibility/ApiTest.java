@@ -45,6 +45,7 @@ class ApiTest {
       entry("raft-core", "io.quorate.RaftNode"),
       entry("raft-testing", "io.quorate.testing.TestCluster"),
       entry("raft-micrometer", "io.quorate.micrometer.RaftMeters"),
+      entry("raft-sqlite", "io.quorate.sqlite.SqliteStateMachine"),
       entry("raft-structures", "io.quorate.structures.Structures"),
       entry("raft-transport-netty", "io.quorate.transport.netty.NettyTransport"),
       entry("quorate-cli", "io.quorate.cli.Quorate"),
@@ -53,7 +54,7 @@ class ApiTest {
 
   /** The first releases of the modules that preview 2 lacks. */
   private static final Map<String, String> SINCE =
-      Map.of("raft-structures", "preview-3", STARTER, "preview-3");
+      Map.of("raft-structures", "preview-3", STARTER, "preview-3", "raft-sqlite", "preview-7");
 
   static List<Arguments> recent() throws IOException {
     return modulesOf(ReleaseRow.recent());
@@ -63,10 +64,14 @@ class ApiTest {
     return modulesOf(ReleaseRow.earlier());
   }
 
+  static List<ReleaseRow> releasesWith(String module) throws IOException {
+    return ReleaseRow.since(SINCE.getOrDefault(module, "preview-2"));
+  }
+
   private static List<Arguments> modulesOf(List<ReleaseRow> releases) throws IOException {
     List<Arguments> modules = new ArrayList<>();
     for (String module : MODULES.keySet()) {
-      for (ReleaseRow release : ReleaseRow.since(SINCE.getOrDefault(module, "preview-2"))) {
+      for (ReleaseRow release : releasesWith(module)) {
         if (releases.contains(release)) {
           modules.add(Arguments.of(module, release));
         }

@@ -10,11 +10,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,10 +68,15 @@ class BehaviourTest {
             ReleaseCheckout.placeOf(Launcher.class)));
   }
 
-  static Stream<Arguments> modules() {
+  static List<Arguments> modules() throws IOException {
     String all = String.join(",", ApiTest.MODULES.keySet());
-    return Stream.of(System.getProperty("quorate.modules", all).split(",", -1))
-        .flatMap(module -> CHECKOUTS.keySet().stream().map(row -> Arguments.of(module, row)));
+    List<Arguments> modules = new ArrayList<>();
+    for (String module : System.getProperty("quorate.modules", all).split(",", -1)) {
+      ApiTest.releasesWith(module).stream()
+          .filter(CHECKOUTS::containsKey)
+          .forEach(row -> modules.add(Arguments.of(module, row)));
+    }
+    return modules;
   }
 
   @Execution(ExecutionMode.CONCURRENT)

@@ -98,9 +98,9 @@ final class ReleaseCheckout {
   /** Returns the names of the types that a program can use, in all modules. */
   Set<String> api() throws IOException, ClassNotFoundException {
     Set<String> names = new HashSet<>();
-    for (Map.Entry<String, String> module : ApiTest.MODULES.entrySet()) {
-      try (Api api =
-          new Api(classPath(module.getKey()), module.getValue(), directory(module.getKey()))) {
+    for (String module : jars.keySet()) {
+      String member = requireNonNull(ApiTest.MODULES.get(module));
+      try (Api api = new Api(classPath(module), member, directory(module))) {
         api.types().forEach(type -> names.add(type.getName()));
       }
     }

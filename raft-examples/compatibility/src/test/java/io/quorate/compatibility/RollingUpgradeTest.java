@@ -44,8 +44,10 @@ class RollingUpgradeTest {
   private FurtherGroups further = FurtherGroups.NONE;
   private String step = "";
 
-  static List<ReleaseRow> withRegistrations() throws IOException {
-    return ReleaseRow.since("preview-6");
+  static List<ReleaseRow> earlierWithRegistrations() throws IOException {
+    return ReleaseRow.since("preview-6").stream()
+        .filter(ReleaseRow.earlier()::contains)
+        .toList();
   }
 
   @Tag("nightly")
@@ -101,9 +103,17 @@ class RollingUpgradeTest {
     }
   }
 
+  @Tag("nightly")
   @ParameterizedTest
-  @MethodSource("withRegistrations")
+  @MethodSource("earlierWithRegistrations")
   @DisplayName("servers of a later release also keep registrations")
+  void upgradeEarlierWithDiscovery(ReleaseRow row) throws Exception {
+    upgradeWithDiscovery(row);
+  }
+
+  @ParameterizedTest
+  @MethodSource("io.quorate.compatibility.ReleaseRow#recent")
+  @DisplayName("servers of the last release keep all of these")
   void upgradeWithDiscovery(ReleaseRow row) throws Exception {
     Jars release = Jars.of(row);
     Path classes = compileOffice(release);
