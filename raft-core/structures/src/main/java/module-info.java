@@ -10,4 +10,8 @@ module io.quorate.structures {
   requires org.slf4j;
 
   exports io.quorate.structures;
+
+  // With this service, the CLI finds the module on the path without the option --add-modules.
+  provides io.quorate.client.BuiltInMachine with
+      io.quorate.structures.state.StructuresMachine;
 }

@@ -9,12 +9,16 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 module quorate.cli {
   requires info.picocli;
-  requires io.quorate.structures;
+  requires static io.quorate.structures;
   requires io.quorate.transport.netty;
   requires static jdk.httpserver;
   requires static org.jspecify;
 
   exports io.quorate.cli;
+
+  // Only the commands server and map need the structures. Java ignores a static requirement unless
+  // something else resolves its module, so this service resolves it whenever it is on the path.
+  uses io.quorate.client.BuiltInMachine;
 
   // Picocli creates the commands, and sets their options.
   opens io.quorate.cli to

@@ -39,7 +39,12 @@ public final class StructuresMachine
   /** Whether this server has created the group, which then raises its version by itself. */
   private volatile boolean isNewGroup;
 
-  /** Creates an empty state whose leases nobody measures; see the other constructor. */
+  /** Creates an empty state. The provider of a module's service must have this constructor. */
+  public StructuresMachine() {
+    this(null);
+  }
+
+  /** Creates an empty state whose leases nobody measures; see the last constructor. */
   public StructuresMachine(@Nullable Limits ownLimits) {
     this(ownLimits, new LeaseObserver() {}, () -> 1);
   }
