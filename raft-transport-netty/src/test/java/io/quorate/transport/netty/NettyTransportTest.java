@@ -6,7 +6,6 @@ import static io.quorate.transport.netty.fixtures.Messages.vote;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.fixtures.Await;
 import io.quorate.message.Message;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
@@ -36,12 +35,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -101,46 +96,6 @@ class NettyTransportTest {
       b.send(List.of(heard));
       assertThat(recorderOfA.nextMessage()).isEqualTo(heard);
       assertThat(recorderOfA.otherEvents()).isEmpty();
-    }
-  }
-
-  @Test
-  @DisplayName("sends a message whose flush waits for a task before it ends the link to a peer")
-  void flushesBeforeUnlinking() throws Exception {
-    assertLastMessageArrives(a -> a.setPeers(Map.of()));
-  }
-
-  @Test
-  @DisplayName("sends a message whose flush waits for a task before it closes")
-  void flushesBeforeClosing() throws Exception {
-    CompletableFuture<Void> closed = new CompletableFuture<>();
-    assertLastMessageArrives(a -> {
-      Thread closer = new Thread(() -> {
-        a.close();
-        closed.complete(null);
-      });
-      closer.start();
-      Await.value(closer::getState, Thread.State.TIMED_WAITING::equals);
-    });
-    assertThat(closed).succeedsWithin(Await.LIMIT);
-  }
-
-  /** Queues a message, a task and the end of the link, before the network thread takes any. */
-  private void assertLastMessageArrives(Consumer<NettyTransport> endLink) throws Exception {
-    try (NettyTransport b = start(B, FreePorts.next(), A, FreePorts.next(), recorderOfB);
-        NettyTransport a = start(A, FreePorts.next(), B, RawEnd.addressOf(b), recorderOfA)) {
-      assertThat(recorderOfA.nextEvent()).isEqualTo("connected b");
-      Message last = vote(A, B, 5);
-      Executor thread = recorderOfA.offeredThread();
-      Semaphore counted = new Semaphore(0);
-      thread.execute(() -> {
-        counted.acquireUninterruptibly(); // A flush only waits for tasks that have been counted.
-        a.send(List.of(last));
-        thread.execute(() -> {});
-        endLink.accept(a);
-      });
-      counted.release();
-      assertThat(recorderOfB.nextMessage()).isEqualTo(last);
     }
   }
 

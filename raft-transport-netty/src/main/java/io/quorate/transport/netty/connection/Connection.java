@@ -169,25 +169,10 @@ public final class Connection {
     channel.close();
   }
 
-  /** Sends the written frames as far as the socket takes them at once, and closes it. */
-  public void flushAndClose(String why) {
-    noteClosing(why);
-    try {
-      if (!isClosed()) {
-        flush();
-      }
-    } catch (Throwable e) {
-      FrameHandler.logClosed(this, e);
-    } finally {
-      close(why);
-    }
-  }
-
   /** Closes the connection after this time, unless it ends earlier. */
   public void closeAfter(Duration time, String why) {
-    Future<?> timer = channel
-        .eventLoop()
-        .schedule(() -> flushAndClose(why), time.toNanos(), TimeUnit.NANOSECONDS);
+    Future<?> timer =
+        channel.eventLoop().schedule(() -> close(why), time.toNanos(), TimeUnit.NANOSECONDS);
     channel.closeFuture().addListener(closed -> timer.cancel(false));
   }
 

@@ -10,13 +10,11 @@ import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.codec.MessageFrames;
 import io.quorate.transport.netty.connection.FrameHandler;
 import io.quorate.transport.netty.threads.EventLoopQueue;
-import io.quorate.transport.netty.threads.OfferedThread;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +34,6 @@ public final class Outgoing {
   private final EventLoop loop;
   private final BiFunction<NodeId, NodeAddress, PeerLinks> linker;
   private final EventLoopQueue<List<Waiting>> batches;
-  private final OfferedThread thread;
 
   /** Links by server. Any thread may read the map, but only the event loop changes it. */
   private final Map<NodeId, PeerLinks> links = new ConcurrentHashMap<>();
@@ -64,13 +61,7 @@ public final class Outgoing {
   public Outgoing(EventLoop loop, BiFunction<NodeId, NodeAddress, PeerLinks> linker) {
     this.loop = loop;
     this.linker = linker;
-    this.batches = new EventLoopQueue<>(loop, this::write, this::endBurst, batch -> {});
-    this.thread = new OfferedThread(loop, batches::schedule);
-  }
-
-  /** Returns the event loop for tasks that send messages. */
-  public Executor thread() {
-    return thread;
+    this.batches = new EventLoopQueue<>(loop, this::write, this::flush, batch -> {});
   }
 
   /**
@@ -112,17 +103,6 @@ public final class Outgoing {
         toFlush.add(link);
       }
     }
-  }
-
-  private void endBurst() {
-    if (!thread.postponesFlush()) {
-      flush();
-    }
-  }
-
-  /** Sends the messages so far before any later task of the loop can close their connections. */
-  public void flushBeforeClose() {
-    onLoop(this::flush);
   }
 
   private void flush() {

@@ -323,7 +323,7 @@ public final class OutgoingLink {
       if (handsOver) {
         former.writer.finish(why);
       } else {
-        former.writer.connection().flushAndClose(why);
+        former.writer.connection().close(why);
       }
       local.events().disconnected(target, lane, why, why.equals(ProofRenewal.NUMBER_IS_KNOWN));
     }

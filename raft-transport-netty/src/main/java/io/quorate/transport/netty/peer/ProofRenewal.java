@@ -60,7 +60,7 @@ final class ProofRenewal {
    */
   void require() {
     if (isDue()) {
-      connection.flushAndClose(NUMBER_IS_KNOWN);
+      connection.close(NUMBER_IS_KNOWN);
     }
   }
 

@@ -97,7 +97,7 @@ public final class RunningTransport {
             new OutgoingLink(node, at, Lane.LANE_BULK, local, dialer)));
     certificates = new CertificateMonitor(local, dialer, tls);
     incoming = new Incoming(local, network, outgoing, tls, certificates);
-    local.receiver().threadOffered(outgoing.thread());
+    local.receiver().threadOffered(network.loop());
 
     NodeAddress forClients = settings.clientAddress();
     Set<Lane> lanes = EnumSet.of(Lane.LANE_CONSENSUS, Lane.LANE_BULK);
@@ -250,11 +250,7 @@ public final class RunningTransport {
 
   public void close() {
     closed = true;
-    try {
-      outgoing.flushBeforeClose();
-    } finally {
-      network.shutdown();
-      executors.forEach(ExecutorService::shutdown);
-    }
+    network.shutdown();
+    executors.forEach(ExecutorService::shutdown);
   }
 }

@@ -52,8 +52,7 @@ public final class EventLoopQueue<T> {
     schedule();
   }
 
-  /** Lets the loop take the items and end a burst, also if no item waits. */
-  public void schedule() {
+  private void schedule() {
     if (scheduled.compareAndSet(false, true)) {
       try {
         wakeLoop.run();
