@@ -72,6 +72,8 @@
     <rocksdb.version>11.8.1</rocksdb.version>
     <!-- Replicas must run the same SQL alike, so name each update in the changelog. -->
     <sqlite.version>3.53.4.0</sqlite.version>
+    <!-- It writes a stored format, so the starter's frozen JSON must pass with each update. -->
+    <jackson.version>2.21.9</jackson.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <micrometer.version>1.18.1</micrometer.version>
     <spring-boot-3.version>3.5.16</spring-boot-3.version>
@@ -144,6 +146,11 @@
       <dependency>
         <groupId>io.quorate</groupId>
         <artifactId>raft-sqlite</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>raft-json</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -561,6 +568,7 @@
         <module>raft-core/micrometer</module>
         <module>raft-core/structures</module>
         <module>raft-core/sqlite</module>
+        <module>raft-core/json</module>
         <module>raft-transport-netty/cli</module>
         <module>raft-transport-netty/spring-boot-starter</module>
         <module>raft-storage-rocksdb</module>

@@ -68,6 +68,11 @@
       </dependency>
       <dependency>
         <groupId>io.quorate</groupId>
+        <artifactId>raft-json</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
         <artifactId>raft-transport-netty</artifactId>
         <version>${project.version}</version>
       </dependency>

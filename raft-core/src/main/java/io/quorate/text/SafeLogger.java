@@ -12,9 +12,10 @@ import org.slf4j.helpers.FormattingTuple;
 import org.slf4j.helpers.MessageFormatter;
 
 /**
- * The logger of the library, except for the Spring Boot starter, which uses SLF4J directly. It logs
- * with SLF4J, and makes each line and each stack trace {@linkplain Printable printable}. As in
- * SLF4J, an exception as the last argument is logged with its stack trace.
+ * The logger of the library, except for the Spring Boot starter and the JSON format, which use
+ * SLF4J directly. It logs with SLF4J, and makes each line and each stack trace
+ * {@linkplain Printable printable}. As in SLF4J, an exception as the last argument is logged with
+ * its stack trace.
  *
  * <p>The lines of a thread that keeps a promise about time go through the {@link LogQueue}.
  *

@@ -26,6 +26,7 @@ class InternalTest {
       "raft-core",
       "raft-core/testing",
       "raft-core/micrometer",
+      "raft-core/json",
       "raft-core/sqlite",
       "raft-core/structures",
       "raft-transport-netty",

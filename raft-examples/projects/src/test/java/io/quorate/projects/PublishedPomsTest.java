@@ -25,6 +25,7 @@ class PublishedPomsTest {
       "raft-micrometer",
       "raft-structures",
       "raft-sqlite",
+      "raft-json",
       "raft-transport-netty",
       "raft-storage-rocksdb",
       "quorate-cli",

@@ -46,10 +46,12 @@ class LayoutTest {
   }
 
   @Test
-  @DisplayName("only SafeLogger uses SLF4J, except in the starter and the examples")
+  @DisplayName(
+      "only SafeLogger uses SLF4J, except in the starter, its JSON format and the examples")
   void oneLogger() {
     assertThat(containing("import org.slf4j"))
-        .filteredOn(name -> !name.matches(".*/(spring-boot-starter|raft-examples)/.*"))
+        .filteredOn(name ->
+            !name.matches(".*/(spring-boot-starter|io/quorate/json/format|raft-examples)/.*"))
         .singleElement()
         .asString()
         .endsWith("/SafeLogger.java");

@@ -3,6 +3,7 @@ package io.quorate.spring;
 
 import io.quorate.RaftNode;
 import io.quorate.ReadTimeoutException;
+import io.quorate.StateMachine;
 import io.quorate.StateMachine.Capture;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -21,9 +22,11 @@ final class DevelopmentCheck {
 
   private DevelopmentCheck() {}
 
-  /** Starts the check, if the state machine is a {@link JsonStateMachine}. */
+  /** Starts the check, if the state machine is a {@code JsonStateMachine} of either package. */
   static void watch(RaftNode<?, ?> node, Object machine) {
-    if (machine instanceof JsonStateMachine<?, ?, ?> json) {
+    if (machine instanceof JsonStateMachine
+        || machine instanceof io.quorate.json.JsonStateMachine) {
+      StateMachine<?, ?> json = (StateMachine<?, ?>) machine;
       var unused = node.readWhen(() -> failureOf(json), Duration.ofHours(1))
           .whenComplete((found, failure) -> {
             if (failure == null && found.isPresent()) {
@@ -35,7 +38,7 @@ final class DevelopmentCheck {
     }
   }
 
-  private static Optional<Exception> failureOf(JsonStateMachine<?, ?, ?> machine) {
+  private static Optional<Exception> failureOf(StateMachine<?, ?> machine) {
     try (Capture capture = machine.snapshot()) {
       if (capture != null) {
         capture.writeTo(OutputStream.nullOutputStream());

@@ -293,11 +293,10 @@ public final class FieldComparison {
   }
 
   private boolean isState(Field field) {
-    boolean isOfStarter =
-        field.getDeclaringClass().getName().equals("io.quorate.spring.JsonStateMachine");
+    boolean isOfJson = JsonStateMachines.includes(field.getDeclaringClass());
     return (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0
         && !ignored.contains(field)
-        && (!isOfStarter || field.getName().equals("state"));
+        && (!isOfJson || field.getName().equals("state"));
   }
 
   private static @Nullable Object read(Field field, Object owner) {

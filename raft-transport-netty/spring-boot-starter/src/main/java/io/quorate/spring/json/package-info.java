@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The stored JSON format behind {@code JsonCodec} and {@code JsonStateMachine}, which reach it
- * through {@code StoredJson} and {@code CheckedSnapshots}. It is no part of the API. Its classes
- * run on the caller's thread, and use Jackson 2 and reflection. The rules of the format are in
- * {@code docs/use/json.md}.
+ * The starter's way to the format of {@code raft-json}. It is no part of the API, but releases have
+ * published these classes, so their methods stay.
  */
 @NullMarked
 package io.quorate.spring.json;

@@ -4,21 +4,20 @@ package io.quorate.testing.simulation.machine;
 import io.quorate.StateMachine;
 import io.quorate.StateMachine.Capture;
 import io.quorate.StatePosition;
+import io.quorate.testing.state.JsonStateMachines;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Optional;
 
 /**
- * Tries a snapshot of the starter's {@code JsonStateMachine} after each command, because most tests
- * end before their first snapshot is due. Other state machines would notice the calls, and get
- * none.
+ * Tries a snapshot of a {@code JsonStateMachine} after each command, because most tests end before
+ * their first snapshot is due. Other state machines would notice the calls, and get none.
  *
  * <p>A try costs as much as the state is large. So the tries have a budget of bytes, and a long
  * test with a large state skips some. The budget does not depend on a clock, so a seed repeats its
  * run.
  */
 public final class JsonStateProbe {
-  private static final String JSON_STATE_MACHINE = "io.quorate.spring.JsonStateMachine";
   private static final long FIRST_BUDGET_BYTES = 8 << 20;
   private static final long BYTES_PER_COMMAND = 4 << 10;
 
@@ -33,9 +32,8 @@ public final class JsonStateProbe {
   public static Optional<JsonStateProbe> of(StateMachine<?, ?> machine) {
     try {
       Class<?> type = machine.getClass();
-      boolean isJson =
-          type.getMethod("snapshot").getDeclaringClass().getName().equals(JSON_STATE_MACHINE)
-              && type.getMethod("snapshot", StatePosition.class).isDefault();
+      boolean isJson = JsonStateMachines.includes(type.getMethod("snapshot").getDeclaringClass())
+          && type.getMethod("snapshot", StatePosition.class).isDefault();
       return isJson ? Optional.of(new JsonStateProbe(machine)) : Optional.empty();
     } catch (NoSuchMethodException e) {
       throw new IllegalStateException(e);

@@ -1,0 +1,165 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.json.format;
+
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
+import io.quorate.Codec.Conversion;
+import java.io.File;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds what a command or a result would lose in its JSON. A walk looks for objects that may come
+ * back changed. Annotations and creators can preserve each of them, so if there is one, the check
+ * reads the JSON and counts the classes at each place of the copy.
+ */
+final class EncodeCheck {
+  private static final String DECIMAL = "a BigDecimal comes back as another class, such as a"
+      + " rounded Double. Declare it as a BigDecimal.";
+  private static final String RELATIVE = "a relative path comes back absolute, with the working"
+      + " directory of the process that has encoded it. Store it as a String.";
+
+  /** Stands for a relative {@code Path} or {@code File} among the counted classes. */
+  private interface RelativePath {}
+
+  private final Frontend frontend;
+  private final Logger log;
+  private final SerializedValueVisitor values;
+  private final Conversion<byte[], ?> reader;
+  private final boolean isStrict;
+
+  /** The places that the log has named. They are fields, so the classes bound their number. */
+  private final Set<Suspect> reported = ConcurrentHashMap.newKeySet();
+
+  private record Suspect(Class<?> type, String place) {
+    boolean isSubclass() {
+      return type != BigDecimal.class && type != RelativePath.class;
+    }
+  }
+
+  private EncodeCheck(
+      Frontend frontend,
+      SerializedValueVisitor values,
+      Conversion<byte[], ?> reader,
+      boolean isStrict) {
+    this.frontend = frontend;
+    log = LoggerFactory.getLogger(frontend.codec());
+    this.values = values;
+    this.reader = reader;
+    this.isStrict = isStrict;
+  }
+
+  static EncodeCheck warning(
+      Frontend frontend, SerializedValueVisitor values, Conversion<byte[], ?> reader) {
+    return new EncodeCheck(frontend, values, reader, false);
+  }
+
+  static EncodeCheck strict(
+      Frontend frontend, SerializedValueVisitor values, Conversion<byte[], ?> reader) {
+    return new EncodeCheck(frontend, values, reader, true);
+  }
+
+  /** Throws an {@link IllegalArgumentException} if the JSON of a value must not be stored. */
+  void verify(@Nullable Object value, byte[] json) {
+    Set<Suspect> suspects = new LinkedHashSet<>();
+    values.forEach(value, (each, declared, place) -> {
+      if (Subclasses.hasDataInTarget(each, frontend)) {
+        throw new IllegalArgumentException(
+            text(place, "a proxy keeps its data in its target. Encode that target instead."));
+      } else if (mayChange(each, declared)) {
+        suspects.add(new Suspect(countedClass(each), place));
+      }
+    });
+    // At a generic place, the same subclass may come back as another superclass next time.
+    suspects.removeIf(suspect -> !suspect.isSubclass() && reported.contains(suspect));
+    if (!suspects.isEmpty()) {
+      compareWithCopy(value, json, suspects);
+    }
+  }
+
+  private static boolean mayChange(Object value, JavaType declared) {
+    return isRelative(value)
+        || ((value instanceof BigDecimal || Subclasses.hasConcreteSuperclass(value))
+            && !declared.hasRawClass(Subclasses.classWithData(value)));
+  }
+
+  private static boolean isRelative(Object value) {
+    return (value instanceof Path path && !path.isAbsolute())
+        || (value instanceof File file && !file.isAbsolute());
+  }
+
+  private static Class<?> countedClass(Object value) {
+    return isRelative(value) ? RelativePath.class : Subclasses.classWithData(value);
+  }
+
+  private void compareWithCopy(@Nullable Object value, byte[] json, Set<Suspect> suspects) {
+    Object copy;
+    try {
+      copy = reader.apply(json);
+    } catch (UnrecognizedPropertyException e) {
+      suspects.forEach(suspect -> checkSubclass(suspect, e.getReferringClass()));
+      return;
+    } catch (Exception e) {
+      return; // Nothing is lost in silence, because decode fails alike.
+    }
+    Map<Suspect, Integer> gains = new HashMap<>();
+    count(value, -1, gains);
+    count(copy, 1, gains);
+    for (Suspect suspect : suspects) {
+      if (gains.getOrDefault(suspect, 0) >= 0) {
+        continue;
+      }
+      if (!suspect.isSubclass()) {
+        report(suspect, suspect.type == BigDecimal.class ? DECIMAL : RELATIVE);
+      } else {
+        gains.forEach((other, gain) -> {
+          if (gain > 0 && other.place.equals(suspect.place)) {
+            checkSubclass(suspect, other.type);
+          }
+        });
+      }
+    }
+  }
+
+  private void count(@Nullable Object value, int step, Map<Suspect, Integer> gains) {
+    values.forEach(
+        value,
+        (each, type, place) ->
+            gains.merge(new Suspect(countedClass(each), place), step, Integer::sum));
+  }
+
+  private void checkSubclass(Suspect suspect, Class<?> read) {
+    if (read == suspect.type || !read.isAssignableFrom(suspect.type)) {
+      return;
+    }
+    String reason =
+        "a " + suspect.type.getName() + " comes back as its superclass " + read.getName()
+            + ". Declare a sealed type that permits it if nothing is stored yet. Otherwise add a"
+            + " field or a kind of command.";
+    if (Subclasses.addsMembers(suspect.type, read)
+        || Subclasses.addsAnnotations(suspect.type, read)) {
+      throw new IllegalArgumentException(text(suspect.place, reason));
+    }
+    report(suspect, reason); // Only a program that asks for the class can tell the difference.
+  }
+
+  private void report(Suspect suspect, String reason) {
+    if (isStrict) {
+      throw new IllegalArgumentException(text(suspect.place, reason));
+    } else if (reported.add(suspect)) {
+      log.warn("JSON changes {}: {} JsonCodec.strict refuses such a value.", suspect.place, reason);
+    }
+  }
+
+  private static String text(String place, String reason) {
+    return "JSON would change " + place + ": " + reason;
+  }
+}

@@ -1,0 +1,295 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.json.format;
+
+import io.quorate.json.JsonSharing;
+import io.quorate.json.format.CollectionBehaviour.Order;
+import io.quorate.json.format.Layout.Kind;
+import io.quorate.json.format.StateImage.Node;
+import io.quorate.json.format.StateImage.Repeated;
+import java.lang.reflect.Field;
+import java.math.BigDecimal;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.PriorityQueue;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the first difference between the {@link StateImage} of a state and that of its copy. */
+final class ImageComparison {
+  private static final String OTHER_VALUE = "it comes back with another value. Remove an annotation"
+      + " or a constructor that changes it, use a type that docs/use/json.md lists, such as Instant,"
+      + " or make the field transient.";
+
+  /**
+   * A difference. It names no values and no keys, because it ends up in logs and findings.
+   *
+   * @param isGrave whether a collection has lost its sorting, or an object or a number its class
+   */
+  record Difference(String path, String reason, boolean isGrave) {
+    String text() {
+      return "a restore would change " + path + ": " + reason;
+    }
+  }
+
+  private final JsonSharing sharing;
+  private final Consumer<String> onSharedValue;
+
+  /** The fields and the texts such as {@code [*]} that lead to the present images. */
+  private final Deque<Object> steps = new ArrayDeque<>();
+
+  /** The hashes of repeated objects, which a graph would otherwise need again for each path. */
+  private final IdentityHashMap<@Nullable Node, Integer> hashes = new IdentityHashMap<>();
+
+  /** Creates a comparison that reports the path of each shared value that deserves a warning. */
+  ImageComparison(JsonSharing sharing, Consumer<String> onSharedValue) {
+    this.sharing = sharing;
+    this.onSharedValue = onSharedValue;
+  }
+
+  @Nullable
+  Difference compare(@Nullable Object live, @Nullable Object copy) {
+    if (live instanceof Repeated && copy instanceof Repeated) {
+      return null;
+    } else if (live instanceof Repeated repeated) {
+      return accept(repeated) ? compare(repeated.content(), copy) : shared(repeated);
+    } else if (copy instanceof Repeated repeated) {
+      return accept(repeated)
+          ? compare(live, repeated.content())
+          : here("it comes back shared with another field. Let the constructor create its own.");
+    } else if (live == null || copy == null) {
+      return live == null && copy == null ? null : ofNull(copy);
+    } else if (live instanceof Node one && copy instanceof Node other && isAlike(one, other)) {
+      return ofNodes(one, other);
+    } else if (classOf(live) == Object.class && isEmptyMap(copy)) {
+      return null; // A plain object serves as a lock, and so can the map.
+    } else if (classOf(live) != classOf(copy)) {
+      return new Difference(
+          path(),
+          "a " + classOf(live).getName() + " comes back as a " + classOf(copy).getName()
+              + ". Declare its exact class or a sealed interface, and no Object.",
+          live instanceof Long
+              || live instanceof BigDecimal
+              || (live instanceof Node node && node.layout().kind == Kind.OBJECT));
+    }
+    return live.equals(copy) ? null : here(OTHER_VALUE);
+  }
+
+  private static boolean isEmptyMap(Object image) {
+    return image instanceof Node node
+        && node.layout().kind == Kind.MAP
+        && node.elements().length == 0;
+  }
+
+  /** Returns whether a restore may add or remove this sharing, and reports it if necessary. */
+  private boolean accept(Repeated repeated) {
+    if (repeated.content() == null || sharing == JsonSharing.REFUSE) {
+      return false;
+    } else if (sharing == JsonSharing.ALLOW) {
+      return true;
+    } else if (!repeated.isInSharedValues()) {
+      return false;
+    }
+    onSharedValue.accept(path());
+    return true;
+  }
+
+  private String path() {
+    StringBuilder path = new StringBuilder("state");
+    steps.forEach(step -> path.append(step instanceof Field field ? "." + field.getName() : step));
+    return path.toString();
+  }
+
+  private Difference here(String reason) {
+    return new Difference(path(), reason, false);
+  }
+
+  private Difference shared(Repeated repeated) {
+    Field first = repeated.firstPlace();
+    if (first == null) {
+      return here("it is shared with another collection or is a view of one, and comes back as a"
+          + " copy. Create a view in a method, or store a copy.");
+    }
+    return here("this mutable object also occurs in "
+        + first.getDeclaringClass().getSimpleName()
+        + "." + first.getName() + ", and comes back as two objects. Store it once and refer to it"
+        + " by a key. If it never changes, make it immutable, for example with List.copyOf in"
+        + " the constructor of a record, or pass JsonSharing.ALLOW to JsonStateMachine.");
+  }
+
+  private Difference ofNull(@Nullable Object copy) {
+    return copy == null
+        ? here(OTHER_VALUE)
+        : here("null comes back as a " + classOf(copy).getName() + ". Store that value instead.");
+  }
+
+  private static Class<?> classOf(Object image) {
+    if (image instanceof Enum<?> constant) {
+      return constant.getDeclaringClass();
+    }
+    return image instanceof Node node ? node.layout().type : image.getClass();
+  }
+
+  private static boolean isAlike(Node live, Node copy) {
+    Kind kind = live.layout().kind;
+    return live.layout().type == copy.layout().type
+        || (kind == copy.layout().kind
+            && (kind == Kind.COLLECTION
+                || kind == Kind.MAP
+                || (kind == Kind.ENTRY && JdkValues.isOfJdk(live.layout().type))));
+  }
+
+  private @Nullable Difference ofNodes(Node live, Node copy) {
+    boolean hasOrder = true;
+    if (live.content() instanceof CollectionBehaviour one
+        && copy.content() instanceof CollectionBehaviour other) {
+      String loss = one.lossIn(other, copy.layout().declared);
+      if (loss != null) {
+        boolean sorts =
+            one.order() == Order.SORTED || PriorityQueue.class.isAssignableFrom(one.type());
+        boolean losesSorting = one.order() != other.order()
+            || (one.comparator() != null && other.comparator() == null);
+        return new Difference(path(), loss, sorts && losesSorting);
+      }
+      hasOrder = one.order() != Order.ANY;
+    } else if (!Objects.deepEquals(live.content(), copy.content())) {
+      return here(OTHER_VALUE);
+    }
+    if (live.elements().length != copy.elements().length) {
+      return here("it comes back with other elements. Keys and elements of sets must stay different"
+          + " in JSON, and an Optional must not contain another.");
+    }
+    if (live.layout().isKotlinDeque
+        && (live.fields().length != copy.fields().length || ofFields(live, copy) != null)) {
+      return here("the digest includes the buffer of Kotlin's ArrayDeque, which comes back changed."
+          + " Use java.util.ArrayDeque, and raise digestVersion.");
+    }
+    Difference inFields = live.layout().isKotlinDeque ? null : ofFields(live, copy);
+    if (inFields != null) {
+      return inFields;
+    }
+    Difference inOrder = inOrder(live, copy);
+    return inOrder == null || hasOrder ? inOrder : inAnyOrder(live, copy);
+  }
+
+  private @Nullable Difference ofFields(Node live, Node copy) {
+    for (int i = 0; i < live.fields().length; i++) {
+      Layout.Part part = live.layout().fields.get(i);
+      steps.addLast(part.field());
+      Difference found = compare(live.fields()[i], copy.fields()[i]);
+      if (found != null) {
+        if (live.content() instanceof CollectionBehaviour) {
+          found = here("JSON stores only the elements of a collection. Move this field and the"
+              + " collection into a class of their own.");
+        } else if (part.isOmittedIfUnused()
+            && (live.fields()[i] == null || copy.fields()[i] == null)) {
+          found = here("@OmitIfUnused stores null, 0 and empty alike. Use only one of them, and let"
+              + " the constructor or the initializer give it to a missing field.");
+        }
+      }
+      steps.removeLast();
+      if (found != null) {
+        return found;
+      }
+    }
+    return null;
+  }
+
+  /** Returns the number of images that one element has: a key and a value for a map. */
+  private static int width(Node node) {
+    return node.layout().kind == Kind.MAP || node.layout().kind == Kind.ENTRY ? 2 : 1;
+  }
+
+  private @Nullable Difference inOrder(Node live, Node copy) {
+    for (int i = 0; i < live.elements().length; i += width(live)) {
+      Difference found = ofElement(live, i, copy, i);
+      if (found != null) {
+        return found;
+      }
+    }
+    return null;
+  }
+
+  /** Finds a partner for each element among those whose key has the same hash. */
+  private @Nullable Difference inAnyOrder(Node live, Node copy) {
+    Map<Integer, List<Integer>> unmatched = new HashMap<>();
+    for (int i = 0; i < copy.elements().length; i += width(copy)) {
+      unmatched
+          .computeIfAbsent(hash(copy.elements()[i]), any -> new ArrayList<>())
+          .add(i);
+    }
+    for (int i = 0; i < live.elements().length; i += width(live)) {
+      Object key = live.elements()[i];
+      List<Integer> candidates = unmatched.getOrDefault(hash(key), List.of());
+      int partner = 0;
+      while (partner < candidates.size()
+          && ofPart(live, 0, key, copy.elements()[candidates.get(partner)]) != null) {
+        partner++;
+      }
+      if (partner == candidates.size()) {
+        // The element has no partner, so another one can only suggest the cause.
+        return Objects.requireNonNullElse(
+            ofElement(live, i, copy, candidates.isEmpty() ? i : candidates.get(0)),
+            new Difference(path() + "[*]", OTHER_VALUE, false));
+      }
+      Difference found = ofElement(live, i, copy, candidates.remove(partner));
+      if (found != null) {
+        return found;
+      }
+    }
+    return null;
+  }
+
+  private @Nullable Difference ofElement(Node live, int at, Node copy, int partner) {
+    for (int i = 0; i < width(live); i++) {
+      Difference found = ofPart(live, i, live.elements()[at + i], copy.elements()[partner + i]);
+      if (found != null) {
+        return found;
+      }
+    }
+    return null;
+  }
+
+  /** Compares one of the images that make up an element of a container. */
+  private @Nullable Difference ofPart(
+      Node container, int index, @Nullable Object live, @Nullable Object copy) {
+    if (container.layout().kind == Kind.REFERENCE) {
+      return compare(live, copy);
+    }
+    steps.addLast(index + 1 < width(container) ? "[key]" : "[*]");
+    Difference found = compare(live, copy);
+    steps.removeLast();
+    return found;
+  }
+
+  /** Returns a hash that is the same for images without a difference. */
+  private int hash(@Nullable Object image) {
+    if (image instanceof Repeated repeated) {
+      Integer hash = hashes.get(repeated.content());
+      if (hash == null) {
+        hash = hash(repeated.content());
+        hashes.put(repeated.content(), hash);
+      }
+      return hash;
+    }
+    if (!(image instanceof Node node)) {
+      return Objects.hashCode(image);
+    }
+    int hash = node.content() == null || node.content() instanceof CollectionBehaviour
+        ? 0
+        : Arrays.deepHashCode(new Object[] {node.content()});
+    for (Object field : node.fields()) {
+      hash = hash * 1_000_003 + hash(field);
+    }
+    for (Object element : node.elements()) {
+      hash += Integer.rotateLeft(hash(element) * 0x9e3779b9, 15) * 0x9e3779b9;
+    }
+    return hash;
+  }
+}

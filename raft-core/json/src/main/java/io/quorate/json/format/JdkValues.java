@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.json.format;
+
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.net.InetAddress;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.util.Calendar;
+import java.util.Currency;
+import java.util.Date;
+import java.util.HexFormat;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TimeZone;
+import java.util.UUID;
+import java.util.regex.Pattern;
+
+/** What is known about the values of the JDK, whose fields reflection cannot read. */
+final class JdkValues {
+  private static final Set<Class<?>> IMMUTABLE = Set.of(
+      Boolean.class,
+      Byte.class,
+      Character.class,
+      Short.class,
+      Integer.class,
+      Long.class,
+      Float.class,
+      Double.class,
+      String.class,
+      BigDecimal.class,
+      BigInteger.class,
+      UUID.class,
+      URI.class,
+      Locale.class,
+      Currency.class);
+
+  private JdkValues() {}
+
+  static boolean isOfJdk(Class<?> type) {
+    ClassLoader loader = type.getClassLoader();
+    return loader == null || loader.equals(ClassLoader.getPlatformClassLoader());
+  }
+
+  /**
+   * Returns whether the values of a class never change, and {@code equals} compares all of them.
+   */
+  static boolean isImmutable(Class<?> type) {
+    return IMMUTABLE.contains(type) || type.getPackageName().equals("java.time");
+  }
+
+  /** Returns the content of a value as a text that is the same on all servers. */
+  @SuppressWarnings("JavaUtilDate")
+  static String text(Object value) {
+    if (value instanceof Date date) {
+      // A java.sql.Timestamp has nanoseconds, and a java.sql.Date has no instant.
+      return date.getClass().getName().equals("java.sql.Timestamp")
+          ? date.toInstant().toString()
+          : Long.toString(date.getTime());
+    } else if (value instanceof Calendar calendar) {
+      return calendar.getTimeInMillis() + " " + calendar.getTimeZone().getID();
+    } else if (value instanceof TimeZone zone) {
+      return zone.getID();
+    } else if (value instanceof Pattern pattern) {
+      return pattern.flags() + " " + pattern.pattern();
+    } else if (value instanceof InetAddress address) {
+      return address.getHostAddress();
+    } else if (value instanceof ByteBuffer buffer) {
+      byte[] content = new byte[buffer.limit()];
+      buffer.get(0, content);
+      return buffer.position() + " " + buffer.capacity() + " " + HexFormat.of().formatHex(content);
+    }
+    return value.toString();
+  }
+}

@@ -1,0 +1,217 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.json.format;
+
+import com.fasterxml.jackson.annotation.JsonBackReference;
+import com.fasterxml.jackson.annotation.JsonIdentityInfo;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The parts of the values of one class in one {@link DeclaredType}. They come from reflection and
+ * not from Jackson, so they include what the JSON lacks.
+ */
+final class Layout {
+  /** What a value has besides the fields that classes outside the JDK declare. */
+  enum Kind {
+    /** An immutable value of the JDK. */
+    CONSTANT,
+    ENUM,
+    /** Another value whose content only {@link JdkValues#text} shows. */
+    OPAQUE,
+    PRIMITIVE_ARRAY,
+    ARRAY,
+    COLLECTION,
+    MAP,
+    ENTRY,
+    /** An {@code Optional} or an {@code AtomicReference}. */
+    REFERENCE,
+    OBJECT
+  }
+
+  /** A stored field, with the hash of its name. */
+  record Part(Field field, DeclaredType type, long nameHash, boolean isBackReference) {
+    @Nullable
+    Object of(Object owner) {
+      return Reflection.read(field, owner);
+    }
+
+    boolean isOmittedIfUnused() {
+      return DefaultValueFields.isOmitted(field);
+    }
+  }
+
+  /** A state has an object whose module does not open its fields. */
+  static final class ClosedException extends IllegalStateException {
+    private static final long serialVersionUID = 1;
+
+    ClosedException(String message) {
+      super(message);
+    }
+  }
+
+  final Class<?> type;
+  final DeclaredType declared;
+  final Kind kind;
+  final List<Part> fields;
+
+  /** The declared type of the keys of a map or an entry. */
+  final DeclaredType keys;
+
+  /** The declared type of the elements, or of the values of a map or an entry. */
+  final DeclaredType elements;
+
+  /** The hash of the name of the class, or 0 if the declared type leaves no choice. */
+  final long typeHash;
+
+  /** The hashes of the names of an enum's constants. */
+  final long[] constantHashes;
+
+  final boolean hasMutableField;
+
+  /** JSON writes such an object only once, so it may be part of a cycle. */
+  final boolean hasIdentity;
+
+  /** Whether the class is one of the {@link ValueClasses}. */
+  final boolean isValue;
+
+  final boolean isDataClass;
+
+  /**
+   * Whether this is Kotlin's {@code ArrayDeque}, whose ring buffer is not {@code transient}. The
+   * position of the elements in that buffer matters only to the digest, which must not change.
+   */
+  final boolean isKotlinDeque;
+
+  Layout(DeclaredType declared, Object sample) {
+    this.declared = declared;
+    type = sample.getClass();
+    List<Field> stored = sample instanceof Enum ? List.of() : storedFields(type);
+    boolean isOpen = stored.stream().allMatch(declared.frontend()::open);
+    kind = kindOf(sample, isOpen);
+    if (declared.frontend().refusesClosedClasses() && kind != kindOf(sample, true)) {
+      throw closed(stored);
+    }
+    isKotlinDeque = type.getName().equals(CollectionBehaviour.KOTLIN_DEQUE);
+    fields = stored.stream()
+        .filter(field -> isOpen && !CollectionBehaviour.isUnmodifiable(type))
+        .map(field -> new Part(
+            field,
+            declared.ofField(type, field),
+            nameHash(field),
+            field.isAnnotationPresent(JsonBackReference.class)))
+        .toList();
+    keys = declared.ofArgument(kind == Kind.ENTRY ? Map.Entry.class : Map.class, 0);
+    elements = switch (kind) {
+      case ARRAY -> declared.ofArrayElement();
+      case MAP -> declared.ofArgument(Map.class, 1);
+      case ENTRY -> declared.ofArgument(Map.Entry.class, 1);
+      case REFERENCE ->
+        declared.ofArgument(sample instanceof Optional ? Optional.class : AtomicReference.class, 0);
+      default -> declared.ofArgument(Iterable.class, 0);
+    };
+    String name = kind == Kind.OBJECT || kind == Kind.ENUM ? declared.typeName(sample) : null;
+    typeHash = name == null ? 0 : ValueDigest.ofText(name);
+    constantHashes = sample instanceof Enum<?> constant
+        ? constantHashes(constant.getDeclaringClass())
+        : new long[0];
+    hasMutableField =
+        fields.stream().anyMatch(part -> !Modifier.isFinal(part.field.getModifiers()));
+    hasIdentity = Reflection.hasAnnotation(type, JsonIdentityInfo.class);
+    isValue = kind == Kind.OBJECT && ValueClasses.isValue(type);
+    isDataClass = isValue && ValueClasses.isDataClass(type);
+  }
+
+  private ClosedException closed(List<Field> stored) {
+    Class<?> owner = stored.stream()
+        .filter(field -> !declared.frontend().open(field))
+        .findFirst()
+        .orElseThrow()
+        .getDeclaringClass();
+    return new ClosedException(howToOpen(owner));
+  }
+
+  /** Returns the text for a class whose module keeps its fields closed. */
+  static String howToOpen(Class<?> closed) {
+    return "the fields of " + closed.getName() + " cannot be read. Add \"opens "
+        + closed.getPackageName() + " to com.fasterxml.jackson.databind;\" to the "
+        + closed.getModule() + ", or use --add-opens.";
+  }
+
+  /** Returns the fields of an instance that are declared outside the JDK and are not transient. */
+  static List<Field> storedFields(Class<?> type) {
+    List<Field> all = new ArrayList<>();
+    for (Class<?> c = type; c != null && !JdkValues.isOfJdk(c); c = c.getSuperclass()) {
+      Stream.of(c.getDeclaredFields())
+          .filter(field -> (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
+          .filter(field -> !field.isSynthetic())
+          .forEach(all::add);
+    }
+    return all;
+  }
+
+  private static Kind kindOf(Object value, boolean isOpen) {
+    Class<?> type = value.getClass();
+    if (type.isArray()) {
+      return type.getComponentType().isPrimitive() ? Kind.PRIMITIVE_ARRAY : Kind.ARRAY;
+    } else if (value instanceof Enum) {
+      return Kind.ENUM;
+    } else if (JdkValues.isImmutable(type)) {
+      return Kind.CONSTANT;
+    } else if (value instanceof Collection) {
+      return Kind.COLLECTION;
+    } else if (value instanceof Map) {
+      return Kind.MAP;
+    } else if (value instanceof Map.Entry) {
+      return Kind.ENTRY;
+    } else if (value instanceof Optional || value instanceof AtomicReference) {
+      return Kind.REFERENCE;
+    }
+    Class<?> base = type;
+    while (!JdkValues.isOfJdk(base)) {
+      base = base.getSuperclass();
+    }
+    boolean isPlain = base == Object.class || base == Record.class || base == Number.class;
+    return isOpen && isPlain ? Kind.OBJECT : Kind.OPAQUE;
+  }
+
+  /** Returns the elements of an array, a collection or a reference. */
+  static Collection<?> elementsOf(Object value) {
+    if (value instanceof Object[] array) {
+      return Arrays.asList(array);
+    } else if (value instanceof Optional<?> optional) {
+      return optional.stream().toList();
+    } else if (value instanceof AtomicReference<?> reference) {
+      return Stream.ofNullable(reference.get()).toList();
+    }
+    return (Collection<?>) value;
+  }
+
+  /** A name stays the same for the digest if {@code @JsonProperty} keeps it for JSON. */
+  private static long nameHash(Field field) {
+    JsonProperty property = field.getAnnotation(JsonProperty.class);
+    return ValueDigest.ofText(
+        property == null || property.value().isEmpty() ? field.getName() : property.value());
+  }
+
+  private static long[] constantHashes(Class<? extends Enum<?>> type) {
+    return Stream.of(type.getEnumConstants())
+        .mapToLong(constant -> {
+          try {
+            return nameHash(type.getField(constant.name()));
+          } catch (NoSuchFieldException renamed) {
+            return ValueDigest.ofText(constant.name());
+          }
+        })
+        .toArray();
+  }
+}

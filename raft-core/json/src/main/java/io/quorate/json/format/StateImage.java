@@ -1,0 +1,230 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.json.format;
+
+import io.quorate.json.JsonSharing;
+import io.quorate.json.format.Layout.Kind;
+import java.lang.reflect.Array;
+import java.lang.reflect.Field;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An immutable tree of everything that a state contains. Another thread can compare it with the
+ * image of a restored copy, while commands change the state. An image is null, an immutable value
+ * itself, a {@link Node} or a {@link Repeated}.
+ */
+final class StateImage {
+  private static final Object[] NONE = {};
+
+  /**
+   * A value with parts.
+   *
+   * @param content a text, a copy of an array of primitives, or a {@link CollectionBehaviour}
+   * @param elements the elements, or the keys and the values of a map in turn
+   */
+  @SuppressWarnings("ArrayRecordComponent")
+  record Node(
+      Layout layout,
+      @Nullable Object content,
+      @Nullable Object[] fields,
+      @Nullable Object[] elements) {}
+
+  /**
+   * A mutable object that has occurred before, or a view of an unknown one.
+   *
+   * @param earlier the first occurrence, or those of its wrappers. A view has none.
+   * @param content the image of the object, or null for a view and in a cycle
+   */
+  record Repeated(
+      List<Occurrence> earlier,
+      AncestorTracker.Scope scope,
+      @Nullable Node content) {
+    /** Returns whether all occurrences are shared values, or lie inside such values. */
+    boolean isInSharedValues() {
+      return !earlier.isEmpty()
+          && scope.isInSharedValue()
+          && earlier.stream().allMatch(each -> each.scope.isInSharedValue());
+    }
+
+    @Nullable
+    Field firstPlace() {
+      return earlier.isEmpty() ? null : earlier.get(0).place;
+    }
+  }
+
+  /** A place where a mutable object, or a wrapper of it, occurs. */
+  static final class Occurrence {
+    private final @Nullable Field place;
+    private final AncestorTracker.Scope scope;
+
+    /** Null until the walk has left the object. */
+    private @Nullable Node image;
+
+    private Occurrence(@Nullable Field place, AncestorTracker.Scope scope) {
+      this.place = place;
+      this.scope = scope;
+    }
+  }
+
+  private final boolean allowsViews;
+  private final boolean hasDigest;
+  private final AncestorTracker enclosures = new AncestorTracker();
+  private final IdentityHashMap<Object, Occurrence> mutables = new IdentityHashMap<>();
+
+  /** The collections behind unmodifiable wrappers. Several wrappers may share one. */
+  private final IdentityHashMap<Object, List<Occurrence>> viewed = new IdentityHashMap<>();
+
+  private StateImage(JsonSharing sharing, boolean hasDigest) {
+    this.hasDigest = hasDigest;
+    allowsViews = sharing == JsonSharing.ALLOW;
+  }
+
+  /** Returns the image. For a state with a digest, it has everything that the digest reads. */
+  static @Nullable Object of(
+      DeclaredType type, @Nullable Object state, JsonSharing sharing, boolean hasDigest) {
+    return new StateImage(sharing, hasDigest).image(type, state, null);
+  }
+
+  private @Nullable Object image(DeclaredType type, @Nullable Object value, @Nullable Field place) {
+    if (value == null || value instanceof String) {
+      return value;
+    }
+    Layout layout = type.layoutOf(value);
+    if (layout.kind == Kind.CONSTANT || layout.kind == Kind.ENUM) {
+      return value;
+    } else if (layout.isValue || isRestoredLock(value, place)) {
+      enclosures.enter();
+      Object image = ofObject(layout, value, place);
+      enclosures.leaveValue(value);
+      return image;
+    } else if ((layout.kind == Kind.COLLECTION || layout.kind == Kind.MAP)
+        && CollectionUnwrapper.isWrapper(layout.type)) {
+      return ofWrapper(layout, value, place);
+    } else if (layout.kind == Kind.COLLECTION && isRefusedView(value)) {
+      return new Repeated(List.of(), enclosures.ofMutable(), null);
+    }
+    return ofObject(layout, value, place);
+  }
+
+  /** A {@code new Object()} comes back as an empty map, which a program goes on to share. */
+  private static boolean isRestoredLock(Object value, @Nullable Field place) {
+    return place != null
+        && place.getGenericType() == Object.class
+        && value instanceof LinkedHashMap<?, ?> map
+        && map.isEmpty();
+  }
+
+  private boolean isRefusedView(Object collection) {
+    return !allowsViews && CollectionBehaviour.isView(collection);
+  }
+
+  private @Nullable Object ofWrapper(Layout layout, Object wrapper, @Nullable Field place) {
+    CollectionUnwrapper.Content content = CollectionUnwrapper.unwrap(wrapper);
+    Object inner = content.collection();
+    if (!content.isReadOnly() && !CollectionUnwrapper.isWrapper(inner.getClass())) {
+      return image(layout.declared, inner, place);
+    }
+    AncestorTracker.Scope scope = enclosures.ofMutable();
+    Occurrence first = mutables.get(inner);
+    if (first != null) {
+      return new Repeated(List.of(first), scope, first.image);
+    } else if (isRefusedView(inner)) {
+      return new Repeated(List.of(), scope, null);
+    }
+    viewed.computeIfAbsent(inner, any -> new ArrayList<>(1)).add(new Occurrence(place, scope));
+    return ofObject(layout, wrapper, place);
+  }
+
+  private Object ofObject(Layout layout, Object value, @Nullable Field place) {
+    if (!isMutable(layout, value)) {
+      return node(layout, value, place);
+    }
+    Occurrence here = new Occurrence(place, enclosures.ofMutable());
+    Occurrence first = mutables.putIfAbsent(value, here);
+    if (first != null) {
+      return new Repeated(List.of(first), here.scope, first.image);
+    }
+    List<Occurrence> wrappers = viewed.get(value);
+    Node image = node(layout, value, place);
+    here.image = image;
+    return wrappers == null ? image : new Repeated(wrappers, here.scope, image);
+  }
+
+  private Node node(Layout layout, Object value, @Nullable Field place) {
+    @Nullable
+    Object[] fields = new Object[layout.isKotlinDeque && !hasDigest ? 0 : layout.fields.size()];
+    for (int i = 0; i < fields.length; i++) {
+      Layout.Part part = layout.fields.get(i);
+      Object content = part.of(value);
+      if (layout.isDataClass && content != null) {
+        enclosures.enter();
+        fields[i] = image(part.type(), content, part.field());
+        enclosures.leaveProperty(part.field(), content);
+      } else {
+        fields[i] = image(part.type(), content, part.field());
+      }
+    }
+    return new Node(layout, content(layout, value), fields, elements(layout, value, place));
+  }
+
+  /** Programs use a {@code byte[]} and a {@code Date} as values, and share them. */
+  private static boolean isMutable(Layout layout, Object value) {
+    return layout.hasMutableField
+        || layout.hasIdentity
+        || switch (layout.kind) {
+          case COLLECTION, MAP -> !CollectionBehaviour.isUnmodifiable(layout.type);
+          case ARRAY, PRIMITIVE_ARRAY -> !(value instanceof byte[]) && Array.getLength(value) > 0;
+          case REFERENCE -> value instanceof AtomicReference;
+          case OPAQUE ->
+            value instanceof Appendable
+                || layout.type.getPackageName().equals("java.util.concurrent.atomic");
+          case CONSTANT, ENUM, ENTRY, OBJECT -> false;
+        };
+  }
+
+  private static @Nullable Object content(Layout layout, Object value) {
+    return switch (layout.kind) {
+      case OPAQUE -> JdkValues.text(value);
+      case COLLECTION, MAP -> CollectionBehaviour.of(value);
+      case PRIMITIVE_ARRAY -> {
+        int length = Array.getLength(value);
+        Object copy = Array.newInstance(layout.type.getComponentType(), length);
+        System.arraycopy(value, 0, copy, 0, length);
+        yield copy;
+      }
+      case CONSTANT, ENUM, ARRAY, ENTRY, REFERENCE, OBJECT -> null;
+    };
+  }
+
+  private @Nullable Object[] elements(Layout layout, Object value, @Nullable Field place) {
+    return switch (layout.kind) {
+      case ARRAY, COLLECTION, REFERENCE -> {
+        @Nullable Object[] images = Layout.elementsOf(value).toArray(new Object[0]);
+        for (int i = 0; i < images.length; i++) {
+          images[i] = image(layout.elements, images[i], place);
+        }
+        yield images;
+      }
+      case MAP -> entries(layout, ((Map<?, ?>) value).entrySet(), place);
+      case ENTRY -> entries(layout, List.of((Map.Entry<?, ?>) value), place);
+      case CONSTANT, ENUM, OPAQUE, PRIMITIVE_ARRAY, OBJECT -> NONE;
+    };
+  }
+
+  private @Nullable Object[] entries(
+      Layout layout, Collection<? extends Map.Entry<?, ?>> entries, @Nullable Field place) {
+    @Nullable Object[] images = new Object[2 * entries.size()];
+    int next = 0;
+    for (Map.Entry<?, ?> entry : entries) {
+      images[next++] = image(layout.keys, entry.getKey(), place);
+      images[next++] = image(layout.elements, entry.getValue(), place);
+    }
+    return images;
+  }
+}

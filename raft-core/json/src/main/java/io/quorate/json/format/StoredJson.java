@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.json.format;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.type.TypeFactory;
+import io.quorate.Codec;
+import io.quorate.json.JsonSharing;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.OutputStream;
+import java.io.Reader;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The stored form of one declared type: its codec, its images and its digest.
+ *
+ * @param <T> the declared type
+ */
+public final class StoredJson<T> {
+  private final Frontend frontend;
+  private final JavaType root;
+  private final ObjectWriter writer;
+  private final ObjectReader reader;
+  private final DeclaredType declared;
+  private final SerializedValueVisitor values;
+
+  /** Creates the form of a class for the API of this module. */
+  public static <T> StoredJson<T> of(Class<T> type) {
+    return new StoredJson<>(types -> types.constructType(type), Frontend.PLAIN);
+  }
+
+  /**
+   * Creates the form of a type, whose type arguments count too.
+   *
+   * @param type builds the type with the mapper's factory, because only that knows {@code Optional}
+   */
+  public StoredJson(Function<TypeFactory, JavaType> type, Frontend frontend) {
+    JsonMapper mapper =
+        Mappers.builder(frontend).addModule(TransientContentCheck.module()).build();
+    this.frontend = frontend;
+    root = type.apply(mapper.getTypeFactory());
+    writer = mapper.writerFor(root);
+    reader = mapper.readerFor(root);
+    declared = DeclaredType.root(mapper, frontend, root);
+    values = new SerializedValueVisitor(mapper, root);
+  }
+
+  /** Returns the declared type. */
+  public JavaType type() {
+    return root;
+  }
+
+  Frontend frontend() {
+    return frontend;
+  }
+
+  /** Returns the codec, which refuses what would lose data, and warns of other changes. */
+  public Codec<T> codec() {
+    return codec(EncodeCheck.warning(frontend, values, this::read));
+  }
+
+  /** Returns a codec that refuses the values about which {@link #codec()} warns. */
+  public Codec<T> strictCodec() {
+    return codec(EncodeCheck.strict(frontend, values, this::read));
+  }
+
+  private Codec<T> codec(EncodeCheck check) {
+    return Codec.<T>serializing(value -> encode(value, check), this::read);
+  }
+
+  private byte[] encode(T value, EncodeCheck check) throws IOException {
+    try {
+      byte[] json = writer.writeValueAsBytes(value);
+      check.verify(value, json);
+      return json;
+    } catch (TransientContentCheck.Refusal e) {
+      throw new IllegalArgumentException(
+          "JSON would change " + root.getRawClass().getSimpleName() + e.pathAndReason());
+    }
+  }
+
+  ObjectWriter writer() {
+    return writer;
+  }
+
+  /** Returns a new writer that accepts {@link TransientContentCheck}, and leaves it out. */
+  ObjectWriter lossyWriter() {
+    return Mappers.builder(frontend).build().writerFor(root);
+  }
+
+  T read(byte[] json) throws IOException {
+    CharBuffer text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(json));
+    try (var parser = reader.createParser(text.array(), 0, UnicodeSurrogates.unescape(text))) {
+      return reader.readValue(parser);
+    }
+  }
+
+  /**
+   * Decodes like the codec, without keeping the text in memory.
+   *
+   * @throws IOException only if the stream fails
+   */
+  public T decode(InputStream json) throws IOException {
+    Reader text = new InputStreamReader(json, StandardCharsets.UTF_8.newDecoder());
+    try (var parser = reader.createParser(UnicodeSurrogates.unescaping(text))) {
+      return reader.readValue(parser);
+    } catch (JsonProcessingException | CharacterCodingException e) {
+      // Jackson may have wrapped a failure of the stream, and a damaged file fails at its end.
+      json.transferTo(OutputStream.nullOutputStream());
+      if (e.getCause() instanceof IOException cause
+          && !(cause instanceof JsonProcessingException
+              || cause instanceof CharacterCodingException)) {
+        throw cause;
+      }
+      throw new IllegalArgumentException(e.toString(), e);
+    }
+  }
+
+  /** Returns a hash of the values in a state, which is never 0. */
+  public long digest(T state) {
+    return walking(() -> ValueDigest.of(declared, state));
+  }
+
+  @Nullable
+  Object image(T state, JsonSharing sharing, boolean hasDigest) {
+    return walking(() -> StateImage.of(declared, state, sharing, hasDigest));
+  }
+
+  /** A cycle is a fault of the state, whereas an {@code Error} would stop the server. */
+  private static <V extends @Nullable Object> V walking(Supplier<V> walk) {
+    try {
+      return walk.get();
+    } catch (StackOverflowError e) {
+      throw new IllegalStateException("the state has a cycle, or is nested too deeply", e);
+    }
+  }
+}

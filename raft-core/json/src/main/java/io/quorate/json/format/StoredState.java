@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.json.format;
+
+import io.quorate.StateMachine;
+import io.quorate.StateMachine.Capture;
+import io.quorate.json.JsonSharing;
+import io.quorate.model.Bytes;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PushbackInputStream;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The start, the digest, the snapshots and the restores of a state machine whose state is one
+ * object. The state machine keeps that object in its field {@code state}, where the test tools read
+ * it.
+ *
+ * @param <S> type of the state
+ */
+public final class StoredState<S> {
+  /** Size of a snapshot from which a restore first drops the old state. */
+  private static final int LARGE_BYTES = 1 << 20;
+
+  private final StoredJson<S> json;
+  private final CheckedSnapshots<S> snapshots;
+  private final S empty;
+
+  /** Whether {@link #digest} is in use, or null while that is unknown. */
+  private @Nullable Boolean hasDigest;
+
+  /**
+   * Creates the stored state of a state machine.
+   *
+   * @param empty the state of an empty log
+   * @throws IllegalArgumentException if the type of the state is {@code Object}
+   */
+  public StoredState(StoredJson<S> json, S empty, JsonSharing sharing, Class<?> machine) {
+    if (json.type().isJavaLangObject()) {
+      throw new IllegalArgumentException(machine.getName() + " must name the type of its state");
+    }
+    this.json = json;
+    this.empty = empty;
+    snapshots = new CheckedSnapshots<>(json, sharing, machine.getName());
+  }
+
+  /**
+   * Returns the state with which a server starts.
+   *
+   * @param type what a failure calls the type of the state
+   * @throws IllegalArgumentException if JSON cannot restore the empty state
+   */
+  public S start(String type) {
+    try {
+      return snapshots.copyOfEmpty(empty);
+    } catch (RuntimeException e) {
+      throw new IllegalArgumentException("JSON cannot restore " + type + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** Returns a hash of all values in a state. */
+  public long digest(S state) {
+    hasDigest = true;
+    return json.digest(state);
+  }
+
+  /** Captures the state of a state machine. */
+  public Capture capture(S state, StateMachine<?, ?> machine) {
+    return snapshots.capture(state, usesDigest(machine));
+  }
+
+  /** The first snapshot can come before the first digest. */
+  private boolean usesDigest(StateMachine<?, ?> machine) {
+    if (hasDigest == null) {
+      hasDigest = false;
+      try {
+        long unused = machine.digest();
+      } catch (RuntimeException ignored) {
+        // The server logs this failure when it takes a digest itself.
+      }
+    }
+    return hasDigest;
+  }
+
+  /**
+   * Reads a snapshot.
+   *
+   * @param state replaces the state. For a large snapshot, it first gets the empty state.
+   */
+  public void restore(InputStream in, Consumer<S> state) throws IOException {
+    byte[] start = in.readNBytes(LARGE_BYTES);
+    if (start.length < LARGE_BYTES) {
+      state.accept(json.codec().decode(Bytes.wrap(start)));
+      return;
+    }
+    // The heap need not hold both states. A failure stops the server, so nothing changes this one.
+    state.accept(empty);
+    PushbackInputStream whole = new PushbackInputStream(in, start.length);
+    whole.unread(start);
+    state.accept(json.decode(whole));
+  }
+}
