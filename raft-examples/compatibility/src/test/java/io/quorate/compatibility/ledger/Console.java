@@ -28,7 +28,7 @@ public final class Console {
   public static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   /** Pause between two commands of a writer, which leaves CPU for the starting processes. */
-  static final Duration PAUSE = Duration.ofMillis(20);
+  public static final Duration PAUSE = Duration.ofMillis(20);
 
   /** The operations of a process. */
   public interface Operations {
@@ -48,7 +48,7 @@ public final class Console {
    * @param groups number of groups with a ledger
    * @param further operations for all other groups
    */
-  static void serve(int groups, Operations ledgers, Operations further) throws IOException {
+  public static void serve(int groups, Operations ledgers, Operations further) throws IOException {
     BufferedReader input = new BufferedReader(new InputStreamReader(System.in, UTF_8));
     for (String line = input.readLine(); line != null; line = input.readLine()) {
       List<String> words = List.of(line.split(" "));
@@ -65,7 +65,7 @@ public final class Console {
   }
 
   /** Proposes the commands {@code writer#0}, {@code writer#1}, … until the process ends. */
-  static void startLoad(
+  public static void startLoad(
       String writer,
       int group,
       Duration pause,

@@ -1,0 +1,6 @@
+// SPDX-License-Identifier: Apache-2.0
+/** The bank of the guide to SQLite as a server, written against preview 7. */
+@NullMarked
+package io.quorate.compatibility.bank;
+
+import org.jspecify.annotations.NullMarked;
