@@ -36,6 +36,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -79,7 +80,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <h2>Threads</h2>
  *
- * All methods are safe for use by any thread. Only {@link #close} blocks.
+ * All methods are safe for use by any thread. Only {@link #awaitReady} and {@link #close} block.
  *
  * <h2>Your own implementations</h2>
  *
@@ -438,6 +439,25 @@ public interface RaftNode<C, R> extends AutoCloseable {
    * finds out by itself whether it is {@linkplain Health#ready ready}.
    */
   Health health();
+
+  /**
+   * Waits until this node is {@linkplain Health#ready ready}. At the first start of a cluster, that
+   * takes until all seeds run. Do not call this method in a listener or a state machine.
+   *
+   * @throws NodeStoppedException if the node has stopped or is closed
+   */
+  default void awaitReady() throws InterruptedException {
+    Readiness.of(this).await();
+  }
+
+  /**
+   * Waits for at most this time; see {@link #awaitReady()}.
+   *
+   * @throws TimeoutException with what the node waits for. The node goes on running.
+   */
+  default void awaitReady(Duration timeout) throws InterruptedException, TimeoutException {
+    Readiness.of(this).await(timeout);
+  }
 
   /**
    * Stops this server. Requests that have not completed fail, and acknowledged commands are safe.

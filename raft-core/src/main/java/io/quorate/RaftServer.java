@@ -20,6 +20,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,11 +47,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <h2>Threads</h2>
  *
- * All methods are safe for use by any thread. Only {@link #delete}, {@link #close} and the start of
- * a node block. The state machines take turns on {@value #STATE_MACHINE_THREADS} threads, and a
- * slow call keeps only one of them. Up to {@value #STATE_MACHINE_THREADS} further threads write
- * snapshots, and up to {@value #CALLBACK_THREADS} call listeners and complete change feeds and
- * operators' requests. If all threads of one kind are blocked, that work waits in all groups.
+ * All methods are safe for use by any thread. Only {@link #awaitReady}, {@link #delete},
+ * {@link #close} and the start of a node block. The state machines take turns on
+ * {@value #STATE_MACHINE_THREADS} threads, and a slow call keeps only one of them. Up to
+ * {@value #STATE_MACHINE_THREADS} further threads write snapshots, and up to
+ * {@value #CALLBACK_THREADS} call listeners and complete change feeds and operators' requests. If
+ * all threads of one kind are blocked, that work waits in all groups.
  *
  * <h2>Commit coalescing</h2>
  *
@@ -202,6 +204,26 @@ public final class RaftServer implements AutoCloseable {
    */
   public Health health() {
     return runtime.health(Set.of());
+  }
+
+  /**
+   * Waits until the {@link #health} of this server is ready. Start its nodes first. At the first
+   * start of a cluster, the wait lasts until all seeds run. Do not call this method in a listener
+   * or a state machine.
+   *
+   * @throws NodeStoppedException if the server is closed, or if a failure has stopped a node
+   */
+  public void awaitReady() throws InterruptedException {
+    Readiness.of(runtime).await();
+  }
+
+  /**
+   * Waits for at most this time; see {@link #awaitReady()}.
+   *
+   * @throws TimeoutException with what the server waits for. The server goes on running.
+   */
+  public void awaitReady(Duration timeout) throws InterruptedException, TimeoutException {
+    Readiness.of(runtime).await(timeout);
   }
 
   /**

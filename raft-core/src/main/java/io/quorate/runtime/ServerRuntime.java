@@ -249,9 +249,14 @@ public sealed class ServerRuntime permits SingleNodeServer {
     if (present.ready() && !groups.isEmpty()) {
       waiting.onServerReady();
     }
-    return parts.log.users().isClosing()
+    return isClosing()
         ? new Health(present.live(), false, parts.self() + " is closed", present.findings())
         : present;
+  }
+
+  /** Returns whether {@link #close} has been called. */
+  public final boolean isClosing() {
+    return parts.log.users().isClosing();
   }
 
   /** Spreads the leaders of all groups over the servers; see {@link RaftServer#spreadLeaders}. */

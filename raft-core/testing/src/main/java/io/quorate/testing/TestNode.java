@@ -8,6 +8,7 @@ import io.quorate.Health;
 import io.quorate.Indexed;
 import io.quorate.LeaderService;
 import io.quorate.Leadership;
+import io.quorate.NodeStoppedException;
 import io.quorate.RaftMetrics;
 import io.quorate.RaftNode;
 import io.quorate.RaftStatus;
@@ -17,11 +18,13 @@ import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
 import io.quorate.model.SnapshotMetadata;
+import io.quorate.runtime.worker.Durations;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -208,6 +211,29 @@ record TestNode<C, R>(RaftNode<C, R> node, TestCluster<C, R, ?> cluster) impleme
   @Override
   public Health health() {
     return node.health();
+  }
+
+  @Override
+  public void awaitReady() {
+    cluster.runUntil(this::isReady);
+  }
+
+  @Override
+  public void awaitReady(Duration timeout) throws TimeoutException {
+    if (timeout.isNegative() || timeout.isZero()) {
+      throw new IllegalArgumentException("the timeout must be positive, not " + timeout);
+    }
+    if (!cluster.runUntil(this::isReady, Duration.ofNanos(Durations.nanos(timeout)))) {
+      throw new TimeoutException("not ready in time: " + health().waitsFor());
+    }
+  }
+
+  private boolean isReady() {
+    String reason = status().stopReason();
+    if (reason != null) {
+      throw new NodeStoppedException(reason);
+    }
+    return health().ready();
   }
 
   @Override

@@ -2,6 +2,7 @@
 package io.quorate.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.Codec;
 import io.quorate.RaftConfig;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
@@ -42,6 +44,22 @@ final class TimersInToolsTest {
       assertThat(watch.join()).contains(1L);
       var indexed = cluster.node(server).readIndexed(() -> alarms.rung, ReadConsistency.LOCAL);
       assertThat(indexed.join().index()).isEqualTo(cluster.node(server).status().lastApplied());
+    }
+  }
+
+  @Test
+  void theWaitForReadinessTakesVirtualTime() throws Exception {
+    try (var cluster = TestCluster.start(3, 1, Alarms::new, Codec.int64())) {
+      var node = cluster.node(cluster.servers().get(0));
+      cluster.isolate(node.id());
+      assertThatThrownBy(() -> node.awaitReady(Duration.ofSeconds(90)))
+          .isInstanceOf(TimeoutException.class)
+          .hasMessageContaining("n1 waits for a leader");
+      assertThat(cluster.now()).isEqualTo(Duration.ofSeconds(90));
+
+      cluster.heal();
+      node.awaitReady();
+      assertThat(node.health().ready()).isTrue();
     }
   }
 
