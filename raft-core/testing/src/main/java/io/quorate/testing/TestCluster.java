@@ -55,9 +55,9 @@ import java.util.function.UnaryOperator;
  * <p>The network is simulated, and the disks are in memory. The cluster uses no sockets or threads,
  * and no files except after {@link #startOnDisk}. The same seed always gives the same run.
  *
- * <p>Time is virtual. It passes only in {@link #advance}, in methods that wait for something, and
- * while the test waits for a future of a {@link #node}. Code that the cluster calls, such as a
- * state machine or a callback, cannot wait for the cluster: it gets an
+ * <p>Time is virtual. It passes only in {@link #advance} and {@link #skip}, in methods that wait
+ * for something, and while the test waits for a future of a {@link #node}. Code that the cluster
+ * calls, such as a state machine or a callback, cannot wait for the cluster: it gets an
  * {@link IllegalStateException}. So a leader service that blocks needs an
  * {@link ApplicationCluster}. Not thread-safe.
  *
@@ -261,13 +261,25 @@ public final class TestCluster<C, R, S extends StateMachine<C, R>> implements Au
     }
   }
 
-  /** Lets this much time pass. */
+  /** Lets this much time pass, with every heartbeat. For hours or more, use {@link #skip}. */
   public void advance(Duration duration) {
     long limit = time.now() + duration.toNanos();
     boolean more = true;
     while (more) {
       more = step(limit);
     }
+  }
+
+  /**
+   * Lets a long time pass quickly, such as a month. The time of entries moves on by this much. Each
+   * deadline of a {@link io.quorate.TimedStateMachine} fires at its own time, as in
+   * {@link #advance}, and idempotency keys expire. The cost grows with the number of deadlines.
+   *
+   * <p>Only the wall clocks jump over the idle time, so the timeouts of requests and watches do not
+   * count it. If no leader is elected, the timers fire late, when there is one again.
+   */
+  public void skip(Duration duration) {
+    new TimeSkip(this, servers).run(duration);
   }
 
   /**
@@ -376,7 +388,7 @@ public final class TestCluster<C, R, S extends StateMachine<C, R>> implements Au
     }
   }
 
-  /** Cuts these servers off from all servers. Messages in flight are lost, too. */
+  /** Cuts these servers off from the rest, not from each other. Messages in flight are lost. */
   public void isolate(NodeId... ids) {
     network.cut(List.of(ids), servers());
   }

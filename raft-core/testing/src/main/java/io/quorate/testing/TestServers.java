@@ -2,6 +2,7 @@
 package io.quorate.testing;
 
 import io.quorate.Codec;
+import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
 import io.quorate.RaftStatus;
 import io.quorate.StateMachine;
@@ -25,6 +26,7 @@ import io.quorate.testing.simulation.network.SimulatedNetwork;
 import io.quorate.testing.simulation.time.Clock;
 import io.quorate.testing.simulation.time.SimulatedWorkers;
 import io.quorate.testing.simulation.time.VirtualTime;
+import io.quorate.testing.simulation.time.WallClock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -57,6 +59,7 @@ final class TestServers<C, R, S extends StateMachine<C, R>> {
   }
 
   private final VirtualTime time;
+  private final WallClock wallClock;
   private final SimulatedNetwork network;
   private final SplittableRandom random;
   private final ServerSettings<C, R, S> settings;
@@ -77,6 +80,7 @@ final class TestServers<C, R, S extends StateMachine<C, R>> {
       SplittableRandom random,
       ServerSettings<C, R, S> settings) {
     this.time = time;
+    this.wallClock = WallClock.exact(time);
     this.network = network;
     this.random = random;
     this.settings = settings;
@@ -132,7 +136,8 @@ final class TestServers<C, R, S extends StateMachine<C, R>> {
   void start(NodeId id, StartMode startMode, State<C, R, S> state) {
     requireDown(id);
     Transport transport = network.transport(id);
-    SimulatedWorkers workers = new SimulatedWorkers(time, new Clock(time), random.split());
+    SimulatedWorkers workers =
+        new SimulatedWorkers(time, new Clock(time, wallClock), random.split());
     try {
       MemoryLogStorage storage = openLog(id);
       MemorySnapshotStore snapshots = MemorySnapshotStore.open(disks(id).snapshots);
@@ -190,6 +195,15 @@ final class TestServers<C, R, S extends StateMachine<C, R>> {
 
   private Disks disks(NodeId id) {
     return disks.computeIfAbsent(id, any -> new Disks());
+  }
+
+  /** Returns the wall clock that all servers share. */
+  WallClock wallClock() {
+    return wallClock;
+  }
+
+  RaftConfig config() {
+    return settings.config();
   }
 
   StateChecks checks() {

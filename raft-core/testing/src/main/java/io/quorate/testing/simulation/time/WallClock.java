@@ -33,7 +33,7 @@ public final class WallClock {
   private final VirtualTime time;
   private final long seed;
   private final boolean isRight;
-  private final long skew;
+  private long skew;
 
   private WallClock(VirtualTime time, long seed, boolean isRight, long skew) {
     this.time = time;
@@ -43,7 +43,7 @@ public final class WallClock {
   }
 
   /** Creates a clock that shows virtual time. */
-  static WallClock exact(VirtualTime time) {
+  public static WallClock exact(VirtualTime time) {
     return new WallClock(time, 0, true, 0);
   }
 
@@ -71,6 +71,11 @@ public final class WallClock {
   /** Returns what this clock shows now. */
   public long millis() {
     return exactMillis(time.now()) + errorMillis();
+  }
+
+  /** Moves an {@linkplain #exact exact} clock forward. */
+  public void leap(long millis) {
+    skew += millis;
   }
 
   /** Returns by how much this clock is ahead now. */
