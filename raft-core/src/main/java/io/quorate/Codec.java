@@ -4,7 +4,6 @@ package io.quorate;
 import static java.util.Objects.requireNonNull;
 
 import io.quorate.model.Bytes;
-import java.nio.BufferUnderflowException;
 import java.util.function.Function;
 
 /**
@@ -105,21 +104,11 @@ public interface Codec<C> {
     return of(Bytes::utf8, Bytes::toUtf8);
   }
 
-  /** Returns a codec for longs, as eight bytes in big-endian order. */
+  /**
+   * Returns a codec for longs, as eight bytes in big-endian order. It ignores further bytes, but
+   * warns once, because they usually come from another codec.
+   */
   static Codec<Long> int64() {
-    return of(
-        number -> {
-          byte[] bytes = new byte[Long.BYTES];
-          for (int i = 0; i < Long.BYTES; i++) {
-            bytes[i] = (byte) (number >>> (Byte.SIZE * (Long.BYTES - 1 - i)));
-          }
-          return Bytes.wrap(bytes);
-        },
-        bytes -> {
-          if (bytes.size() < Long.BYTES) {
-            throw new BufferUnderflowException();
-          }
-          return bytes.getLong(0);
-        });
+    return new Int64Codec();
   }
 }

@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.model.Bytes;
+import io.quorate.text.SafeLogger;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -24,5 +27,19 @@ class CodecTest {
     assertThatThrownBy(() -> codec.decode(Bytes.utf8(" ")))
         .isInstanceOf(IllegalArgumentException.class)
         .hasCauseInstanceOf(URISyntaxException.class);
+  }
+
+  @Test
+  @DisplayName("int64 still reads the first eight of more bytes, but warns once")
+  void surplusBytes() {
+    Codec<Long> numbers = Codec.int64();
+    List<String> lines = new ArrayList<>();
+    SafeLogger.redirect(lines::add, () -> {
+      assertThat(numbers.decode(numbers.encode(-7L))).isEqualTo(-7);
+      assertThat(lines).isEmpty();
+      assertThat(numbers.decode(Bytes.utf8("{\"cents\":9800}")))
+          .isEqualTo(numbers.decode(Bytes.utf8("{\"cents\":1}")));
+    });
+    assertThat(lines).singleElement().asString().startsWith("WARN Codec.int64() has got 14 bytes");
   }
 }
