@@ -26,6 +26,7 @@ final class BlockedSenders<C extends ClientSession.Call> {
   private static final long TRUST_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private final CommandChain<C> chain;
+  private final LoadShedding shedding;
   private final KeyPatience patience = new KeyPatience();
 
   /** The commands by their arrival. */
@@ -47,8 +48,12 @@ final class BlockedSenders<C extends ClientSession.Call> {
    */
   private long keysOffAt;
 
-  BlockedSenders(CommandChain<C> chain) {
+  /** Time that the last such answer took, or that results take if that is longer. */
+  private long latency;
+
+  BlockedSenders(CommandChain<C> chain, LoadShedding shedding) {
     this.chain = chain;
+    this.shedding = shedding;
   }
 
   /** Keeps a new command if it may have to wait, and returns whether it has done so. */
@@ -59,7 +64,8 @@ final class BlockedSenders<C extends ClientSession.Call> {
       return false;
     }
     line.put(command.arrival, call);
-    if (lacksKeys && isImpatient(call, command.madeAt)) {
+    if (lacksKeys
+        && (isImpatient(call, command.madeAt) || cannotAwaitRetry(call, command.madeAt))) {
       onTimePassed();
     }
     return true;
@@ -73,6 +79,19 @@ final class BlockedSenders<C extends ClientSession.Call> {
         && (patience.isOver(keysOffAt) || patience.hasLasted(rest, offUntil));
   }
 
+  /**
+   * Returns whether the keys were off a moment ago, and a command lacks the time for one more
+   * answer about them and then for its own result. It must pass before the retry leaves, because
+   * nothing passes a retry in flight. Half a latency is the margin. With a timeout of more than
+   * five latencies, the patience ends early enough.
+   */
+  private boolean cannotAwaitRetry(C call, long now) {
+    return !call.command().hasKey()
+        && LoadShedding.timeoutOf(call) / 6 < latency
+        && now - keysOffAt <= latency + TRUST_NANOS
+        && call.deadline() - now < 2 * latency + latency / 2;
+  }
+
   void onKeysOff(RetriedCommand command, long now) {
     // The wait of a retry behind other threads is no sign that the keys were on meanwhile.
     boolean isRepeated = command.lackedKeys && now - command.sentAt <= KeyPatience.NANOS;
@@ -80,6 +99,7 @@ final class BlockedSenders<C extends ClientSession.Call> {
       patience.reset();
     }
     keysOffAt = now;
+    latency = Math.max(now - command.sentAt, shedding.latency());
     patience.begin(now);
     chain.onKeysOff();
     onTimePassed();
@@ -184,10 +204,20 @@ final class BlockedSenders<C extends ClientSession.Call> {
   /** Finds the impatient commands, and the earlier ones whose timeouts are about as short. */
   private KeyPatience.Scan scan(long now) {
     KeyPatience.Scan scan = new KeyPatience.Scan();
+    // One answer is enough for cannotAwaitRetry, so a thread does not pass its own key for that.
+    Set<Thread> withKeys = new HashSet<>();
+    for (C call : line.values()) {
+      if (call.command().hasKey()) {
+        withKeys.add(call.command().sender);
+      }
+    }
     long longest = 0;
     for (C call : line.descendingMap().values()) {
       long timeout = Math.max(1, LoadShedding.timeoutOf(call));
-      longest = isImpatient(call, now) ? Math.max(longest, timeout) : longest;
+      if (isImpatient(call, now)
+          || (cannotAwaitRetry(call, now) && !withKeys.contains(call.command().sender))) {
+        longest = Math.max(longest, timeout);
+      }
       if (!call.command().hasKey() && LoadShedding.isAtMost(timeout, longest)) {
         scan.onImpatient(call.command().sender, call.command().arrival);
       }

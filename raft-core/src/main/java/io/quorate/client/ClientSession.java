@@ -75,8 +75,8 @@ public final class ClientSession<C extends ClientSession.Call> {
   private final Queue<C> urgent = new ArrayDeque<>();
 
   private final CommandChain<C> chain = new CommandChain<>();
-  private final BlockedSenders<C> blocked = new BlockedSenders<>(chain);
   private final LoadShedding shedding = new LoadShedding();
+  private final BlockedSenders<C> blocked = new BlockedSenders<>(chain, shedding);
   private final Consumer<C> sendHeld = this::sendHeld;
 
   private @Nullable Open session;

@@ -120,6 +120,11 @@ final class LoadShedding {
     onReturned(command);
   }
 
+  /** Returns the time that the faster of the last two results took, or 0 before the second. */
+  long latency() {
+    return Math.min(last.nanos, before.nanos);
+  }
+
   /** Notes that the last latency was no exception, for example because the server is overloaded. */
   void trustLast() {
     before.nanos = last.nanos;
@@ -165,9 +170,7 @@ final class LoadShedding {
    * only if the command has had to queue, and many commands of this client were slow together.
    */
   long resultsBefore(ClientSession.Call call, long now) {
-    if (Math.min(last.nanos, before.nanos) < SLOW_NANOS
-        || last.place < MANY
-        || !hasQueued(call, now)) {
+    if (latency() < SLOW_NANOS || last.place < MANY || !hasQueued(call, now)) {
       return Long.MAX_VALUE;
     }
     return (call.deadline() - now) / nanosPerResult();
@@ -222,7 +225,7 @@ final class LoadShedding {
     long forecast = Math.min(last.forecast(inFlight + 1), before.forecast(inFlight + 1));
     if (hasQueued(call, now)) {
       // The latency may be due to other callers. New commands find out whether it has fallen.
-      forecast = Math.max(forecast, Math.min(last.nanos, before.nanos));
+      forecast = Math.max(forecast, latency());
     } else if (inFlight == 0 || now - resultAt >= RECENT_NANOS || !growsWithQueue()) {
       return false;
     }

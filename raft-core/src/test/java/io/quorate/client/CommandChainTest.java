@@ -417,6 +417,20 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
   }
 
   @Test
+  @DisplayName("one slow answer that the keys are off lets no tight timeout pass its thread's key")
+  void tightTimeouts() {
+    Call keyed = add("keyed");
+    add("own", 3_000);
+    pass(900);
+    pausesAfter(keyed, KEYS_OFF);
+    pass(1);
+    expect("keyed");
+    addOnOtherThread("other", 2_000);
+    session.sendWaiting();
+    expect("other");
+  }
+
+  @Test
   @DisplayName("slow commands of other threads do not prolong the wait for the keys")
   void slowBystander() {
     Call slow = addOnOtherThread("slow");
