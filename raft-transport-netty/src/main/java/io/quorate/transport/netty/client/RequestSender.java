@@ -446,7 +446,7 @@ final class RequestSender {
         }
       } else if (hasHelped) {
         servers.onAnswered(server);
-        if (!(request.action() instanceof Status)) {
+        if (!(request.action() instanceof Status) && !guard.machine().isProbe(request)) {
           servers.onHelped(server, now);
         }
       } else if (now - deadlineNanos >= 0

@@ -31,6 +31,11 @@ public final class MachineGuard {
     return expected == null || isConfirmed ? null : expected.probe();
   }
 
+  /** Returns whether a request is that query, which a server answers without its leader. */
+  public boolean isProbe(ClientRequest request) {
+    return expected != null && expected.probe().equals(request.action());
+  }
+
   /** Learns from a response, and returns it with advice if it comes from another state machine. */
   public ClientResponse onResponse(ClientRequest request, ClientResponse response) {
     if (expected == null || !(request.action() instanceof ClientRequest.Ask)) {

@@ -45,6 +45,8 @@ final class ScriptedServers implements AutoCloseable {
     ANSWERS,
     /** Tells its status and opens sessions, but holds commands and queries. */
     SLOW,
+    /** Answers all but the requests for a session, like a follower that is far behind. */
+    NO_SESSIONS,
     /** Holds every request. */
     SILENT
   }
@@ -65,6 +67,7 @@ final class ScriptedServers implements AutoCloseable {
 
     final BlockingQueue<Held> held = new LinkedBlockingQueue<>();
     final AtomicInteger statusRequests = new AtomicInteger();
+    final AtomicInteger sessionRequests = new AtomicInteger();
     volatile Mode mode = Mode.ANSWERS;
     volatile @Nullable NodeId leader = NodeId.of("a");
     volatile long term = 1;
@@ -90,12 +93,13 @@ final class ScriptedServers implements AutoCloseable {
               new ClientResponse(Outcome.DONE, 0, 0, StatusFormat.write(report())).toBytes());
         }
       } else if (request.action() instanceof ClientRequest.OpenSession) {
-        if (now != Mode.SILENT) {
+        sessionRequests.incrementAndGet();
+        if (now != Mode.SILENT && now != Mode.NO_SESSIONS) {
           asked.answer(Outcome.DONE);
         }
       } else {
         received.add(request);
-        if (now == Mode.ANSWERS) {
+        if (now == Mode.ANSWERS || now == Mode.NO_SESSIONS) {
           asked.answer(Outcome.DONE);
         } else {
           held.add(asked);

@@ -5,9 +5,16 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Codec;
+import io.quorate.ReadConsistency;
+import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientSession;
+import io.quorate.client.ExpectedMachine;
+import io.quorate.fixtures.Await;
 import io.quorate.model.Bytes;
 import io.quorate.session.SessionLimits;
+import io.quorate.transport.netty.NodeAddress;
+import io.quorate.transport.netty.RaftClient;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SessionOpenerTest {
@@ -30,6 +37,23 @@ class SessionOpenerTest {
       // The loop runs its timers in order, so this one follows the pause.
       var attempts = client.network.loop().schedule(() -> owner.attempts, 250, MILLISECONDS);
       assertThat(attempts.get()).isEqualTo(2);
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void anAnsweredProbeKeepsNoClientWithAServerThatOpensNoSession() throws Exception {
+    var probe = new ClientRequest.Ask("probe", ReadConsistency.LOCAL, Bytes.EMPTY);
+    var results = new ExpectedMachine<>(Codec.utf8(), probe, "runs another state machine");
+    try (ScriptedServers servers = new ScriptedServers();
+        var client = RaftClient.builder("cluster", Codec.utf8(), results)
+            .servers(servers.addresses().stream().map(NodeAddress::toString).toList())
+            .onlyGivenServers(true)
+            .build()) {
+      servers.a.mode = ScriptedServers.Mode.NO_SESSIONS;
+
+      assertThat(client.propose("x", Await.LIMIT).join().result()).isNotEqualTo("a");
+      assertThat(servers.a.sessionRequests).hasValueLessThanOrEqualTo(1);
     }
   }
 
