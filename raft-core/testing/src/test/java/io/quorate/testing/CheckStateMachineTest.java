@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class CheckStateMachineTest {
@@ -209,9 +210,9 @@ class CheckStateMachineTest {
   }
 
   /** A sum that stages its writes. A failed command leaves them, and the next one drops them. */
-  private static final class StagedSum implements StateMachine<Long, Long> {
-    private final List<Long> staged = new ArrayList<>();
-    private long sum;
+  private static class StagedSum implements StateMachine<Long, Long> {
+    final List<Long> staged = new ArrayList<>();
+    long sum;
 
     @Override
     public Long apply(Entry<Long> entry) {
@@ -223,11 +224,23 @@ class CheckStateMachineTest {
       sum += staged.remove(0);
       return sum;
     }
+  }
+
+  private static class StoredSum extends StagedSum {
+    private final boolean writesTime;
+
+    StoredSum(boolean writesTime) {
+      this.writesTime = writesTime;
+    }
 
     @Override
     public Capture snapshot() {
       long copy = sum;
-      return out -> new DataOutputStream(out).writeLong(copy);
+      return out -> {
+        DataOutputStream data = new DataOutputStream(out);
+        data.writeLong(copy);
+        data.writeLong(writesTime ? System.nanoTime() : 0);
+      };
     }
 
     @Override
@@ -236,14 +249,50 @@ class CheckStateMachineTest {
     }
   }
 
-  @Test
-  void blamesNoFailedCommandForAScratchField() {
-    try (var cluster = TestCluster.start(3, 42, StagedSum::new, Codec.int64())) {
+  private static List<String> checkAfterTwoFailures(Supplier<StagedSum> machines) {
+    try (var cluster = TestCluster.start(3, 42, machines, Codec.int64())) {
       assertThatThrownBy(() -> cluster.propose(-1L)).isInstanceOf(CommandFailedException.class);
       assertThatThrownBy(() -> cluster.propose(-2L)).isInstanceOf(CommandFailedException.class);
       cluster.propose(1L);
-      assertThat(cluster.checkStateMachine()).isEmpty();
+      return cluster.checkStateMachine();
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void blamesNoFailedCommandForAScratchField(boolean writesTime) {
+    assertThat(checkAfterTwoFailures(() -> new StoredSum(writesTime))).isEmpty();
+  }
+
+  @Test
+  void notesNoScratchFieldBesideADigest() {
+    assertThat(checkAfterTwoFailures(() -> new StoredSum(/* writesTime= */ true) {
+          @Override
+          public long digest() {
+            return sum + 1;
+          }
+        }))
+        .isEmpty();
+  }
+
+  @Test
+  void onlyNotesAScratchFieldWithoutSnapshots() {
+    assertThat(checkAfterTwoFailures(StagedSum::new))
+        .satisfiesExactly(
+            line -> assertThat(line).startsWith("StagedSum.staged differs after a command"),
+            line -> assertThat(line).contains("takes no snapshots"));
+  }
+
+  @Test
+  void findsAWriteBeforeAnExceptionByALaterResultWithoutSnapshots() {
+    assertThatThrownBy(() -> checkAfterTwoFailures(() -> new StagedSum() {
+          @Override
+          public Long apply(Entry<Long> entry) {
+            sum++;
+            return super.apply(entry);
+          }
+        }))
+        .hasMessageFindingMatch("\\(-1\\) changes the state before it throws: sum is 1");
   }
 
   @Test

@@ -104,6 +104,10 @@ public final class FieldComparison {
     ignored.add(field);
   }
 
+  Set<Field> ignored() {
+    return ignored;
+  }
+
   /** Returns the fields whose content could not be read so far. */
   Set<String> unreadable() {
     return unreadable;

@@ -48,6 +48,13 @@ final class StateComparison {
     }
   }
 
+  /** Returns a comparison of fields that leaves out the same ones so far. */
+  FieldComparison copyOfFields() {
+    FieldComparison copy = new FieldComparison(application);
+    fields.ignored().forEach(copy::ignore);
+    return copy;
+  }
+
   Optional<Difference> differingField(StateMachine<?, ?> one, StateMachine<?, ?> other) {
     return isOnDisk(one) || one.getClass() != other.getClass()
         ? Optional.empty()

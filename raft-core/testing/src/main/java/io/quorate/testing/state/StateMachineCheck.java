@@ -125,18 +125,21 @@ public final class StateMachineCheck<C, R> {
     try (Specimen<C, R> trying = create();
         Specimen<C, R> restarted = create()) {
       states.calibrate(restarted.machine, trying.machine);
+      SuspectFields suspects = new SuspectFields(states, restarted.machine, trying.machine);
       int next = 0;
       for (Entry<C> entry : failed) {
         for (; next < applied.size() && applied.get(next).index() < entry.index(); next++) {
-          applyToTwin(applied.get(next), trying.apply(applied.get(next)), restarted);
+          applyToBoth(applied.get(next), trying, restarted, suspects);
         }
         requireEqualExceptScratch(
             restarted,
             trying,
             Specimen.before(entry),
             "two replicas differ before " + nameOf(entry),
-            DETERMINISM);
+            DETERMINISM,
+            suspects);
         if (!trying.refuses(entry)) {
+          suspects.note();
           return;
         }
         restarted.leaveOut(entry);
@@ -145,27 +148,56 @@ public final class StateMachineCheck<C, R> {
             trying,
             Specimen.after(entry),
             nameOf(entry) + " changes the state before it throws",
-            "apply may throw only before it changes the state, because a restarted server leaves the command out.");
+            "apply may throw only before it changes the state, because a restarted server leaves the command out.",
+            suspects);
       }
+      for (; next < applied.size() && !suspects.isEmpty(); next++) {
+        applyToBoth(applied.get(next), trying, restarted, suspects);
+      }
+      suspects.note();
     }
   }
 
-  /** A failed command may leave anything in a field that neither snapshot nor digest contains. */
+  private void applyToBoth(
+      Entry<C> entry, Specimen<C, R> trying, Specimen<C, R> restarted, SuspectFields suspects)
+      throws Exception {
+    try {
+      applyToTwin(entry, trying.apply(entry), restarted);
+    } catch (AssertionError differentResults) {
+      throw suspects.explain(differentResults);
+    }
+  }
+
+  /**
+   * A failed command may leave anything in a field that neither snapshot nor digest contains.
+   * Without both, only a later result can show that the field is a part of the state.
+   */
   private void requireEqualExceptScratch(
       Specimen<C, R> one,
       Specimen<C, R> other,
       StatePosition position,
       String problem,
-      String advice)
-      throws IOException {
-    if (states.differingField(one.machine, other.machine).isPresent()
-        && one.machine.digest() == other.machine.digest()) {
-      byte[] snapshot = snapshotOf(one.machine, position);
-      if (snapshot != null && Arrays.equals(snapshot, snapshotOf(other.machine, position))) {
-        return;
+      String advice,
+      SuspectFields suspects)
+      throws Exception {
+    if (states.differingField(one.machine, other.machine).isEmpty()
+        || one.machine.digest() != other.machine.digest()) {
+      states.requireEqual(one.machine, other.machine, problem, advice);
+      return;
+    }
+    byte[] first = snapshotOf(one.machine, position);
+    byte[] second = snapshotOf(other.machine, position);
+    if (first == null || second == null) {
+      suspects.addDifferences(problem, advice);
+    } else if (!Arrays.equals(first, second)) {
+      // Equal states can have different bytes, for example with the time of the snapshot.
+      try (Specimen<C, R> fromFirst = create();
+          Specimen<C, R> fromSecond = create()) {
+        fromFirst.restore(first, position);
+        fromSecond.restore(second, position);
+        states.requireEqual(fromFirst.machine, fromSecond.machine, problem, advice);
       }
     }
-    states.requireEqual(one.machine, other.machine, problem, advice);
   }
 
   /** Applies the commands to two state machines in different seconds of the wall clock. */
