@@ -168,7 +168,8 @@ public abstract class SqliteStateMachine<C, R> implements DurableStateMachine<C,
    *
    * @throws IllegalStateException with an {@code SQLException} as its cause, or within a command
    */
-  public final <T extends @Nullable Object> T read(Read<T> query) {
+  public <T extends @Nullable Object> T read(Read<T> query) {
+    // This method is not final, so that a proxy of Spring passes the call on to its target.
     if (Thread.currentThread().equals(applying)) {
       throw new IllegalStateException(
           "a command must read through its own connection, because read() sees another state on each server");
@@ -214,6 +215,11 @@ public abstract class SqliteStateMachine<C, R> implements DurableStateMachine<C,
 
   @Override
   public final StatePosition position() {
+    if (runner == null) {
+      throw new IllegalStateException(getClass().getName()
+          + " is a proxy, which has no database. Give the node its target, for example from"
+          + " Spring's AopProxyUtils.getSingletonTarget");
+    }
     return runner.position();
   }
 

@@ -9,7 +9,9 @@ import io.quorate.StateMachine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.aot.BeanRegistrationAotProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
@@ -22,6 +24,9 @@ import org.springframework.core.ResolvableType;
  * because the bean must have the type arguments of the state machine.
  */
 final class NodeRegistrar implements BeanDefinitionRegistryPostProcessor {
+  /** A name, because the starter does not depend on that artifact. */
+  private static final String SQLITE_MACHINE = "io.quorate.sqlite.SqliteStateMachine";
+
   private record Machine(String bean, ResolvableType commands, ResolvableType results) {}
 
   @Override
@@ -83,7 +88,7 @@ final class NodeRegistrar implements BeanDefinitionRegistryPostProcessor {
   private static <C, R> RaftNode<C, R> start(
       ConfigurableListableBeanFactory beans, Machine machine) {
     StarterSettings settings = beans.getBean(StarterSettings.class);
-    StateMachine<C, R> state = (StateMachine<C, R>) beans.getBean(machine.bean());
+    StateMachine<C, R> state = (StateMachine<C, R>) callable(beans.getBean(machine.bean()));
     if (settings.isTrainingRun
         && !settings.isDevelopment()
         && state instanceof DurableStateMachine) {
@@ -113,6 +118,18 @@ final class NodeRegistrar implements BeanDefinitionRegistryPostProcessor {
     } catch (IOException e) {
       throw new UncheckedIOException(e.getMessage(), e);
     }
+  }
+
+  /**
+   * Returns the object that the node calls. A proxy stays, so that its advice runs, unless it is a
+   * subclass of the SQLite state machine: that one would run the final methods on its empty fields.
+   */
+  private static Object callable(Object bean) {
+    Object target = AopProxyUtils.getSingletonTarget(bean);
+    boolean isSqlite = Stream.<Class<?>>iterate(
+            bean.getClass(), Objects::nonNull, Class::getSuperclass)
+        .anyMatch(type -> type.getName().equals(SQLITE_MACHINE));
+    return isSqlite && target != null ? callable(target) : bean;
   }
 
   private static <T> Codec<T> codec(ConfigurableListableBeanFactory beans, ResolvableType type) {
