@@ -13,6 +13,7 @@ import io.quorate.runtime.backpressure.ServerMemory;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.feature.Feature;
 import io.quorate.runtime.feature.MemberFeatures;
+import io.quorate.runtime.health.AllClearLog;
 import io.quorate.runtime.multigroup.CoalescedHeartbeat;
 import io.quorate.runtime.multigroup.GroupDataExchange;
 import io.quorate.runtime.multigroup.HeartbeatExchange;
@@ -148,6 +149,7 @@ public sealed class ServerRuntime permits SingleNodeServer {
     parts.log.start(this::stopAll);
     parts.support.start(this::stopAll);
     parts.monitorPauses(this::stopAll);
+    parts.health.allClear().start(this::checkForLog);
   }
 
   private void startHeartbeat(long life) {
@@ -259,6 +261,22 @@ public sealed class ServerRuntime permits SingleNodeServer {
     return parts.log.users().isClosing();
   }
 
+  /**
+   * Unlike a probe, leaves the {@link WaitingGroups} as they are, because nobody gets the answer.
+   */
+  private AllClearLog.Check checkForLog() {
+    SortedMap<GroupId, Health> groups = new TreeMap<>();
+    Set<GroupId> excluded = new TreeSet<>();
+    nodes.running().forEach((group, node) -> {
+      Health health = node.parts().health.check();
+      groups.put(group, health);
+      if (!health.ready() && waiting.isLeftOut(group)) {
+        excluded.add(group);
+      }
+    });
+    return new AllClearLog.Check(parts.health.withGroupsUnlogged(groups, excluded), groups.size());
+  }
+
   /** Spreads the leaders of all groups over the servers; see {@link RaftServer#spreadLeaders}. */
   public void spreadLeaders() {
     parts.heartbeat.spreadLeaders(SpreadRule.ALL_VOTERS);
@@ -346,6 +364,7 @@ public sealed class ServerRuntime permits SingleNodeServer {
         new MemberFeatures.Members(group.id(), view.configuration().members()));
     groupData.ask(group.id());
     parts.log.disk().tellNewGroup(group::tell);
+    parts.health.allClear().watch();
   }
 
   /** Lets the other servers know that a group runs on this one. */
@@ -413,6 +432,7 @@ public sealed class ServerRuntime permits SingleNodeServer {
 
   private void closeAll() {
     boolean isFirst = parts.log.users().beginClose();
+    parts.health.allClear().close(CLOSE_LIMIT);
     CompletableFuture<?>[] transfers = nodes.running().values().stream()
         .map(NodeRuntime::handOver)
         .toArray(CompletableFuture<?>[]::new);

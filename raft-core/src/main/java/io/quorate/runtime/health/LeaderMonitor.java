@@ -25,10 +25,14 @@ public final class LeaderMonitor implements NodeObserver {
   /** A new term has ended the last leader, before this node missed that leader. */
   private volatile boolean isReplaced;
 
+  /** Time at which the node has started, or has got the first configuration of a new group. */
+  private volatile long configuredAt;
+
   /** Creates the monitor of a node that starts now. */
   public LeaderMonitor(Workers workers) {
     this.workers = workers;
     this.missingSince = workers.nanoTime();
+    this.configuredAt = missingSince;
   }
 
   @Override
@@ -42,6 +46,8 @@ public final class LeaderMonitor implements NodeObserver {
         missingSince = workers.nanoTime();
       }
       term = changed.term();
+    } else if (event instanceof NodeEvent.ConfigurationChanged && term == 0) {
+      configuredAt = workers.nanoTime();
     }
   }
 
@@ -68,6 +74,11 @@ public final class LeaderMonitor implements NodeObserver {
   long missingFor() {
     long since = missingSince;
     return since == KNOWN ? 0 : Math.max(0, workers.nanoTime() - since);
+  }
+
+  /** Returns the part of {@link #missingFor} in which the group could have elected a leader. */
+  long missingSinceConfiguration() {
+    return Math.min(missingFor(), Math.max(0, workers.nanoTime() - configuredAt));
   }
 
   /** Returns whether the node must still catch up, after its start or a long time alone. */

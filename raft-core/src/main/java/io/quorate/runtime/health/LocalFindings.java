@@ -159,7 +159,8 @@ final class LocalFindings {
                     .noneMatch(voter -> Silence.of(whyUnreachable.apply(voter)) == Silence.DOWN)
                 ? "Check the other servers, their disks and the network."
                 : "Start the missing servers, or check the network.")
-            + " A quorum must run. If their disks are" + " lost, " + MAJORITY_LOST);
+            + " A quorum must run."
+            + (status.last().index() == 0 ? "" : " If their disks are lost, " + MAJORITY_LOST));
   }
 
   private Finding stuck(CoreStatus status, HealthFacts healthFacts, long now) {

@@ -106,7 +106,7 @@ public final class NodeHealth {
     Remedy remedy = status.stopReason() == null ? Remedy.NONE : group.remedy();
     Finding problem = status.stopReason() != null
         ? own.stopped(status, remedy)
-        : own.find(status, healthFacts, noMember, leader.missingFor(), now);
+        : own.find(status, healthFacts, noMember, leaderMissingFor(status, noMember), now);
     if (problem == null
         && backlog != null
         && !backlog.isRestoring()
@@ -152,6 +152,16 @@ public final class NodeHealth {
           PROGRESS + status.lastApplied() + " of at least " + status.commitIndex() + " entries";
     }
     return new Health(isLive, waitsFor.isEmpty(), waitsFor, findings);
+  }
+
+  /** The wait for the other seeds counts for the finding no-cluster, but not for no-leader. */
+  private long leaderMissingFor(CoreStatus status, @Nullable String noMember) {
+    if (noMember != null) {
+      return leader.missingFor();
+    }
+    boolean isForming =
+        status.configuration().isEmpty() && !group.view().cluster().isKnown();
+    return isForming ? 0 : leader.missingSinceConfiguration();
   }
 
   private static boolean isFarBehind(CoreStatus status) {

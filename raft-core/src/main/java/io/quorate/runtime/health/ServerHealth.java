@@ -43,6 +43,7 @@ public final class ServerHealth {
   private final Workers workers;
   private final @Nullable Finding noExtensions;
   private final FindingLog log = new FindingLog();
+  private final AllClearLog allClear;
   private final ServerContacts contacts;
   private final RecentShare timeouts = new RecentShare();
   private final RecentShare pauses = new RecentShare();
@@ -59,10 +60,15 @@ public final class ServerHealth {
     this.transport = transport;
     this.disk = disk;
     this.syncs = syncs;
+    this.allClear = new AllClearLog(transport.self(), workers, log);
     this.noExtensions = NoExtensionsFinding.of(transport, storage);
     if (noExtensions != null) {
       log.onSeen(transport.self(), List.of(noExtensions), workers.nanoTime());
     }
+  }
+
+  public AllClearLog allClear() {
+    return allClear;
   }
 
   /** Returns the newest heartbeats of the other servers. */
@@ -104,7 +110,7 @@ public final class ServerHealth {
 
   /** Returns the health of the server with these nodes. */
   public Health with(Collection<Health> nodes) {
-    return with(nodes, nodes, Health.findings(nodes), UnaryOperator.identity());
+    return logged(with(nodes, nodes, Health.findings(nodes), UnaryOperator.identity()));
   }
 
   /**
@@ -113,6 +119,19 @@ public final class ServerHealth {
    * @param excluded groups that only add their findings
    */
   public Health withGroups(SortedMap<GroupId, Health> groups, Set<GroupId> excluded) {
+    return logged(withGroupsUnlogged(groups, excluded));
+  }
+
+  private Health logged(Health health) {
+    log.onSeen(transport.self(), health.findings(), workers.nanoTime());
+    if (!health.ready() || (!health.findings().isEmpty() && log.awaitsEnd())) {
+      allClear.watch();
+    }
+    return health;
+  }
+
+  /** Does the same as {@link #withGroups} for the {@link AllClearLog}, and logs no finding. */
+  public Health withGroupsUnlogged(SortedMap<GroupId, Health> groups, Set<GroupId> excluded) {
     Map<GroupId, Health> counted = new TreeMap<>(groups);
     excluded.forEach(counted::remove);
     return with(
@@ -146,7 +165,6 @@ public final class ServerHealth {
     List<Finding> findings = Health.findings(List.of(new Health(isLive, true, "", found))).stream()
         .filter(finding -> !isExplained(finding))
         .toList();
-    log.onSeen(transport.self(), findings, workers.nanoTime());
     return new Health(isLive, waitsFor.isEmpty(), waitsFor, findings);
   }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.quorate.model.NodeId;
 import io.quorate.runtime.SteppedWorkers;
+import io.quorate.runtime.request.PauseMonitor;
 import io.quorate.runtime.request.RecentShare;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

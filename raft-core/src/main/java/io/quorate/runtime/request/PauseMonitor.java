@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.runtime.health;
+package io.quorate.runtime.request;
 
-import io.quorate.runtime.request.RecentShare;
 import io.quorate.runtime.worker.Workers;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -42,7 +41,7 @@ public final class PauseMonitor implements Workers.Handler<Runnable> {
   }
 
   /** Notes that the timer runs, and returns its next deadline. */
-  long sample(long now) {
+  public long sample(long now) {
     dueAt = Math.max(dueAt, now - MAX_PAUSE_NANOS);
     while (dueAt <= now) {
       long interval = random.nextLong(MIN_INTERVAL_NANOS, MAX_INTERVAL_NANOS);
