@@ -288,7 +288,8 @@ public final class SnapshotPolicy {
      * <p>A server then also waits until the log has grown by about the size of the last snapshot,
      * but for at most ten times the limits, and only while the disk has ample space. The servers of
      * a group take turns, for which a snapshot may come earlier or later by up to half of the
-     * interval.
+     * interval. With a {@link DurableStateMachine}, a server also waits within those bounds while
+     * an absent member needs the log.
      */
     public Builder adaptive(boolean value) {
       adaptive = value;

@@ -248,7 +248,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
     }
     gate.guard(capture).captureIfDue(now);
     return Math.min(
-        nextLook, Math.min(capture.deadline(), gate.guard(parts.digests).onTime(now)));
+        nextLook, Math.min(capture.deadline(now), gate.guard(parts.digests).onTime(now)));
   }
 
   /** Logs the exception of the command whose outcome is open, once. Any thread may call this. */

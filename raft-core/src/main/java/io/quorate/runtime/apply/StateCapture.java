@@ -19,6 +19,7 @@ import io.quorate.runtime.durable.FullSnapshotDemand;
 import io.quorate.runtime.durable.LightSnapshots;
 import io.quorate.runtime.durable.LightSnapshots.Choice;
 import io.quorate.runtime.request.CallbackExecutor;
+import io.quorate.runtime.snapshot.AbsenceRetention;
 import io.quorate.runtime.snapshot.Compaction;
 import io.quorate.runtime.snapshot.PendingSnapshot;
 import io.quorate.runtime.snapshot.SnapshotContent;
@@ -56,6 +57,9 @@ public final class StateCapture {
 
   /** Null unless the state is in a database. */
   private final @Nullable LightSnapshots light;
+
+  private final @Nullable AbsenceRetention absence;
+  private boolean isPostponed;
 
   /** Time for which a copy stays the newest snapshot, so that the core can begin to send it. */
   private final long copyNanos;
@@ -115,6 +119,7 @@ public final class StateCapture {
       RestoredState restored,
       @Nullable LightSnapshots light) {
     this.light = light;
+    this.absence = light == null ? null : new AbsenceRetention(node.core(), snapshots, light);
     this.quorum = new QuorumMonitor(Durations.nanos(node.config().electionTimeout()));
     this.copyNanos = 3 * Durations.nanos(node.config().electionTimeout());
     this.stateMachine = stateMachine;
@@ -204,6 +209,9 @@ public final class StateCapture {
     if (owesCompaction || !hasKeptLog) {
       trigger.onTaken();
     }
+    if (owesCompaction && absence != null) {
+      absence.onCompaction();
+    }
     hasKeptLog = !owesCompaction;
     owesCompaction = false;
   }
@@ -227,8 +235,11 @@ public final class StateCapture {
   }
 
   /** Returns the time at which a snapshot may be due although nothing more was applied. */
-  long deadline() {
+  long deadline(long now) {
     trigger.setFailing(snapshots.meter().whyFailing() != null);
+    if (isPostponed) {
+      return now + AbsenceRetention.REVIEW_NANOS;
+    }
     return writing || impossible ? Long.MAX_VALUE : trigger.deadline(applied);
   }
 
@@ -243,7 +254,10 @@ public final class StateCapture {
       copies.add(new SnapshotNeed.Copy(group.status().snapshot().index()), now, () -> false);
     }
     trigger.setFailing(snapshots.meter().whyFailing() != null);
-    boolean due = needed || copies.isOpen() || (!impossible && trigger.isDue(applied, now));
+    boolean isDue = !impossible && trigger.isDue(applied, now);
+    long overdueBytes = isDue && !writing ? trigger.overdueBytes(now) : -1;
+    isPostponed = absence != null && absence.postpones(overdueBytes, now);
+    boolean due = needed || copies.isOpen() || (isDue && !isPostponed);
     if (writing || !(due || !requested.isEmpty())) {
       return;
     }

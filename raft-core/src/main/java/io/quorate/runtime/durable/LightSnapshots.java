@@ -91,6 +91,12 @@ public final class LightSnapshots {
     return wasLight;
   }
 
+  /** Returns whether a member has told its features, but does not answer now. */
+  public boolean isAbsent(NodeId member) {
+    return support.hasLastSupported(member, Feature.LIGHT_SNAPSHOTS, false)
+        && !support.supports(member, Feature.LIGHT_SNAPSHOTS);
+  }
+
   private boolean needsCopies(CoreStatus status) {
     return status.configuration().members().stream()
             .anyMatch(member -> status.configuration().member(member).isWitness())

@@ -44,6 +44,12 @@ public final class BackgroundPace {
    */
   private static final int LEAD_OVER_LOG = 2;
 
+  /** Most log that all groups together keep for absent members. */
+  private static final long MAX_RETAINED_BYTES = 1L << 30;
+
+  /** Space that this log leaves alone, because the log's files grow and shrink in large steps. */
+  private static final long RESERVE_BYTES = 256L << 20;
+
   private final Workers workers;
   private final SyncMeter log;
   private final LongSupplier spareBytes;
@@ -56,6 +62,8 @@ public final class BackgroundPace {
 
   /** End of the time that the steps so far have booked. */
   private long bookedUntil;
+
+  private long retainedBytes;
 
   public BackgroundPace(Workers workers, SyncMeter log, LongSupplier spareBytes) {
     this.workers = workers;
@@ -90,6 +98,18 @@ public final class BackgroundPace {
    */
   boolean hasAmpleSpace() {
     return spareBytes.getAsLong() / 2 > snapshotBytes.get();
+  }
+
+  /**
+   * Replaces a node's share of the log that is kept for absent members, and returns the new one or
+   * 0. Most of the free space stays free, because a database of unknown size may need it.
+   */
+  synchronized long retainLog(long former, long wanted) {
+    long free = spareBytes.getAsLong() - 2 * snapshotBytes.get() - RESERVE_BYTES;
+    retainedBytes -= former;
+    long granted = retainedBytes + wanted <= Math.min(MAX_RETAINED_BYTES, free / 4) ? wanted : 0;
+    retainedBytes += granted;
+    return granted;
   }
 
   /**

@@ -13,6 +13,8 @@ public final class NodePace {
   /** Guarded by this. */
   private boolean isAwaitedUntilClosed;
 
+  private long retainedBytes;
+
   public NodePace(BackgroundPace server) {
     this.server = server;
   }
@@ -58,10 +60,18 @@ public final class NodePace {
     return server.hasAmpleSpace();
   }
 
+  /** Sets the log that this node keeps for absent members. Returns false if it may keep none. */
+  public synchronized boolean retainLog(long bytes) {
+    long wanted = closing.isDone() ? 0 : bytes;
+    retainedBytes = wanted + retainedBytes == 0 ? 0 : server.retainLog(retainedBytes, wanted);
+    return retainedBytes > 0;
+  }
+
   /** Ends the present pauses and all later ones. */
   public void close() {
     closing.complete(null);
     setCaptureAwaited(false);
     setSnapshotBytes(0);
+    retainLog(0);
   }
 }

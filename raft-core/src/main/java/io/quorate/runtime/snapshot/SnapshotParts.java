@@ -169,6 +169,11 @@ public final class SnapshotParts {
     return pace.hasAmpleSpace();
   }
 
+  /** See {@link NodePace#retainLog}. */
+  boolean retainLog(long bytes) {
+    return pace.retainLog(bytes);
+  }
+
   public SnapshotMeter meter() {
     return meter;
   }

@@ -76,13 +76,22 @@ public final class AdaptiveSchedule {
 
   /** Returns the share of the interval that has passed. */
   double progress(long entries, long bytes) {
-    double ofLimits =
-        Math.max(share(entries, policy.everyEntries()), share(bytes, policy.everyBytes()));
+    double ofLimits = ofLimits(entries, bytes);
     if (ofLimits < EARLIEST || !facts.hasAmpleSpace()) {
       return ofLimits;
     }
     double ofSize = (double) bytes / Math.max(1, facts.snapshotBytes());
     return Math.min(ofLimits, Math.max(ofSize, ofLimits / MAX_STRETCH));
+  }
+
+  /** Returns the bytes beyond the interval, or -1 if no snapshot may wait that long. */
+  long overdue(long entries, long bytes) {
+    long within = (long) (bytes / Math.max(1, progress(entries, bytes)));
+    return ofLimits(entries, bytes) < MAX_STRETCH ? bytes - within : -1;
+  }
+
+  private double ofLimits(long entries, long bytes) {
+    return Math.max(share(entries, policy.everyEntries()), share(bytes, policy.everyBytes()));
   }
 
   private static double share(long value, long limit) {

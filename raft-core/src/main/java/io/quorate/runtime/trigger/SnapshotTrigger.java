@@ -77,7 +77,16 @@ public final class SnapshotTrigger {
 
   /** Returns whether the state at this index has reached a limit of the policy. */
   public boolean isLimitReached(long index, long now) {
-    return isLogLong(index) || (countsTime() && entries > 0 && now - nextByTime() >= 0);
+    return isLogLong(index) || isTimeUp(now);
+  }
+
+  private boolean isTimeUp(long now) {
+    return countsTime() && entries > 0 && now - nextByTime() >= 0;
+  }
+
+  /** Returns the bytes beyond the interval, or -1 if the policy lets no due snapshot wait. */
+  public long overdueBytes(long now) {
+    return schedule == null || isFailing || isTimeUp(now) ? -1 : schedule.overdue(entries, bytes);
   }
 
   private boolean isLogLong(long index) {
