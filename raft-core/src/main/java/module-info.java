@@ -8,6 +8,7 @@ module io.quorate {
   requires static transitive org.jspecify;
   requires org.slf4j;
   requires jdk.jfr;
+  requires static jdk.management;
 
   exports io.quorate;
   exports io.quorate.backup;
@@ -42,6 +43,7 @@ module io.quorate {
   exports io.quorate.runtime.storage to
       io.quorate.testing;
   exports io.quorate.runtime.worker to
+      io.quorate.sqlite,
       io.quorate.testing;
   // RaftClient numbers its commands, and sends requests. The structures mark their urgent commands.
   exports io.quorate.client to
@@ -65,6 +67,7 @@ module io.quorate {
   exports io.quorate.text to
       quorate.cli,
       io.quorate.micrometer,
+      io.quorate.sqlite,
       io.quorate.storage.rocksdb,
       io.quorate.structures,
       io.quorate.testing,

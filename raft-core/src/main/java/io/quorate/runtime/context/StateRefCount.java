@@ -47,6 +47,15 @@ public final class StateRefCount {
     return unused;
   }
 
+  /** Returns whether a restore or the end of the node waits for the users. */
+  public synchronized boolean isExcluded() {
+    return isExcluded;
+  }
+
+  public synchronized boolean isClosed() {
+    return isClosed;
+  }
+
   public synchronized void admit() {
     isExcluded = isClosed;
   }

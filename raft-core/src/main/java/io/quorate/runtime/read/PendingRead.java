@@ -7,7 +7,9 @@ import io.quorate.ReadTimeoutException;
 import io.quorate.core.api.ReadRequest;
 import io.quorate.runtime.backpressure.ByteBudget;
 import io.quorate.runtime.context.ApplierTask;
+import io.quorate.runtime.context.StateRefCount;
 import io.quorate.runtime.request.PendingRequest;
+import io.quorate.runtime.worker.RunningQuery;
 import io.quorate.runtime.worker.Workers;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -119,7 +121,7 @@ public final class PendingRead<T> extends PendingRequest<T> implements ReadReque
    * @return whether the read has ended. If not, the lease expired before the answer was ready, and
    *     a quorum must confirm the read
    */
-  public boolean run(Workers workers, Runnable afterQuery) {
+  public boolean run(Workers workers, StateRefCount users, Runnable afterQuery) {
     Supplier<T> open = query;
     if (open == null || isEnded()) {
       afterQuery.run();
@@ -128,7 +130,7 @@ public final class PendingRead<T> extends PendingRequest<T> implements ReadReque
     try {
       T answer;
       try {
-        answer = open.get();
+        answer = RunningQuery.run(open, () -> isInTheWay(users));
       } finally {
         afterQuery.run();
       }
@@ -145,6 +147,11 @@ public final class PendingRead<T> extends PendingRequest<T> implements ReadReque
       fail(e);
     }
     return true;
+  }
+
+  /** Returns whether nobody needs the answer, while the end, a restore or commands wait for it. */
+  private boolean isInTheWay(StateRefCount users) {
+    return users.isClosed() || (isEnded() && (executor == null || users.isExcluded()));
   }
 
   @Override

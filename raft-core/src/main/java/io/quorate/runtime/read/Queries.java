@@ -59,7 +59,7 @@ public final class Queries {
   private void run(PendingRead<?> read, Runnable afterQuery) {
     read.leavePlace();
     // If the lease expired before the answer was ready, a quorum must confirm the read.
-    if (!read.run(node.workers(), afterQuery) && !node.loop().post(read)) {
+    if (!read.run(node.workers(), users, afterQuery) && !node.loop().post(read)) {
       read.fail(read.stopped("closed"));
     }
   }

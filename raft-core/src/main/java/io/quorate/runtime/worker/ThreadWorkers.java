@@ -73,11 +73,12 @@ public final class ThreadWorkers implements Workers {
   private WorkerPool pool(String name) {
     return threads.computeIfAbsent(
         name,
-        key -> new WorkerPool(
-            prefix + "-" + key,
-            sizes.getOrDefault(key, PoolSize.fixed(1)),
-            this::nanoTime,
-            contextLoader));
+        key -> new WorkerPool(prefix + "-" + key, sizeOf(key), this::nanoTime, contextLoader));
+  }
+
+  private PoolSize sizeOf(String name) {
+    PoolSize size = sizes.getOrDefault(name, PoolSize.fixed(1));
+    return name.equals("apply") ? size.withStack(StackSize.OF_STATE_MACHINES) : size;
   }
 
   @Override

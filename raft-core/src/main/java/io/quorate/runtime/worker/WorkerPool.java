@@ -146,7 +146,8 @@ final class WorkerPool {
   }
 
   private Thread newThread() {
-    Thread thread = new WorkerThread(this, size.max() == 1 ? name : name + "-" + (threads + 1));
+    String numbered = size.max() == 1 ? name : name + "-" + (threads + 1);
+    Thread thread = new WorkerThread(this, numbered, size.stackBytes());
     thread.setDaemon(true);
     thread.setContextClassLoader(contextLoader);
     thread.start();

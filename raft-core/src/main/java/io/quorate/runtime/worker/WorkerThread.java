@@ -19,8 +19,8 @@ public final class WorkerThread extends Thread {
   /** Worker that this thread runs, or null between two workers. */
   private @Nullable QueuedWorker<?> running;
 
-  WorkerThread(WorkerPool pool, String name) {
-    super(name);
+  WorkerThread(WorkerPool pool, String name, long stackBytes) {
+    super(null, null, name, stackBytes);
     this.pool = pool;
     this.work = () -> pool.serve(this);
   }

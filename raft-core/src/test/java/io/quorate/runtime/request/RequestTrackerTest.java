@@ -13,6 +13,7 @@ import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;
 import io.quorate.runtime.SteppedWorkers;
 import io.quorate.runtime.backpressure.ByteBudget;
+import io.quorate.runtime.context.StateRefCount;
 import io.quorate.runtime.proposal.CommandAccount;
 import io.quorate.runtime.proposal.PendingProposal;
 import io.quorate.runtime.read.PendingRead;
@@ -56,7 +57,7 @@ class RequestTrackerTest {
     assertThat(sweep(0)).isEqualTo(Long.MAX_VALUE);
     PendingRead<String> read = read(1_000 * SWEEP);
     assertThat(sweep(5)).isEqualTo(1_000 * SWEEP);
-    read.run(workers, () -> {});
+    read.run(workers, new StateRefCount(), () -> {});
     assertThat(sweep(6)).isEqualTo(Long.MAX_VALUE);
   }
 
