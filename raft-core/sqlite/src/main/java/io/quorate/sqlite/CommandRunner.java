@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteLimits;
 
@@ -35,11 +34,12 @@ final class CommandRunner implements AutoCloseable {
   private volatile StatePosition position;
   private volatile long digest;
 
-  static CommandRunner open(Path file, SqliteStateMachine.Digest choice) throws IOException {
+  static CommandRunner open(Path file, SqliteStateMachine.Digest choice, ReadGate reads)
+      throws IOException {
     try {
       SQLiteConnection db = Sqlite.open(file);
       try {
-        return new CommandRunner(db, file, choice);
+        return new CommandRunner(db, file, choice, reads);
       } catch (SQLException | IOException | RuntimeException e) {
         Sqlite.closeAfter(e, db);
         throw e;
@@ -49,7 +49,8 @@ final class CommandRunner implements AutoCloseable {
     }
   }
 
-  private CommandRunner(SQLiteConnection db, Path file, SqliteStateMachine.Digest choice)
+  private CommandRunner(
+      SQLiteConnection db, Path file, SqliteStateMachine.Digest choice, ReadGate reads)
       throws SQLException, IOException {
     this.db = db;
     if (db.getMetaData().getDatabaseMinorVersion() < OLDEST_MINOR_VERSION) {
@@ -65,7 +66,7 @@ final class CommandRunner implements AutoCloseable {
     StateRow stored = StateRow.read(db);
     position = stored.position();
     digest = choice == SqliteStateMachine.Digest.ON ? stored.digest() : StateMachine.NO_DIGEST;
-    log = new WriteAheadLog(db, file);
+    log = new WriteAheadLog(db, file, reads, errors);
     Sqlite.execute(db, "PRAGMA foreign_keys = ON; PRAGMA cache_size = -32768");
     db.setLimit(SQLiteLimits.SQLITE_LIMIT_LENGTH, MAX_ROW_BYTES);
     db.setAutoCommit(false);
@@ -73,8 +74,8 @@ final class CommandRunner implements AutoCloseable {
     functions = new EntryFunctions(db, errors);
     dates = new DateFunctions(db, errors);
     rows = new RowDigest(db, errors, digest != StateMachine.NO_DIGEST);
-    statements = new StatementCache(db, SqlRules.COMMAND);
-    schema = new Schema(db, rows, dates, statements);
+    statements = new StatementCache(db, SqlRules.COMMAND, DeepStack.ofCommands(db));
+    schema = new Schema(db, file, rows, dates, statements);
     db.commit();
     save = db.prepareStatement(StateRow.SAVE);
     changeNothing = db.prepareStatement("DELETE FROM quorate_state WHERE 0");
@@ -85,15 +86,17 @@ final class CommandRunner implements AutoCloseable {
 
   /** Runs a command. After an exception, the command is undone or this runner is broken. */
   <R> R run(Entry<?> entry, SqliteStateMachine.Read<R> command) throws SQLException {
+    log.beginBatch();
     errors.beginCommand();
     errors.orBreak(() -> begin(entry));
-    GuardedConnection guard = new GuardedConnection(db, statements, errors, this::execute);
+    GuardedConnection guard = new GuardedConnection(db, statements, errors, schema::execute);
     R result;
     try {
       try (guard) {
         result = command.from(guard.connection());
       }
       errors.check();
+      schema.checkCommand();
     } catch (Throwable e) {
       errors.note(e);
       errors.orBreak(() -> {
@@ -106,17 +109,6 @@ final class CommandRunner implements AutoCloseable {
     errors.orBreak(this::end);
     digest = rows.chainedTo(digest);
     return result;
-  }
-
-  /** Lets the driver look for generated keys only after an insert, because that search is slow. */
-  private @Nullable Object execute(SqlStatement sql, GuardedConnection.Call call)
-      throws SQLException {
-    db.getConnectionConfig().setGetGeneratedKeys(sql.canInsert());
-    try {
-      return schema.execute(sql, call);
-    } finally {
-      db.getConnectionConfig().setGetGeneratedKeys(false);
-    }
   }
 
   private void begin(Entry<?> entry) throws SQLException {
@@ -135,13 +127,14 @@ final class CommandRunner implements AutoCloseable {
   }
 
   void commit(StatePosition reached) throws SQLException, IOException {
+    log.beginBatch();
     errors.orBreak(() -> {
       Sqlite.bind(save, reached.toBytes(), digest);
       save.executeUpdate();
       db.commit();
     });
     position = reached;
-    log.limitSize();
+    log.endBatch();
   }
 
   void sync() throws IOException {
@@ -163,6 +156,7 @@ final class CommandRunner implements AutoCloseable {
   /** Closes the connection, which rolls an open batch back. */
   @Override
   public void close() throws SQLException {
+    log.close();
     try (dates) {
       db.close();
     }

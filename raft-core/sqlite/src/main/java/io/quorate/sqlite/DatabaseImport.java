@@ -56,8 +56,14 @@ record DatabaseImport(Path database, StateDirectory scratch) implements StateMac
       try (SQLiteConnection source = Sqlite.openReadOnly(database)) {
         Sqlite.beginRead(source);
         checkSchema(source);
-        try (Connection copy = Sqlite.open(Sqlite.copy(source, target))) {
-          checkRows(copy);
+        try (SQLiteConnection copy = Sqlite.open(Sqlite.copy(source, target))) {
+          try (var stack = DeepStack.ofReads(copy, () -> new SchemaNesting(copy))) {
+            stack.runOnTables(() -> {
+              checkRows(copy);
+              return null;
+            });
+          }
+          new IndexedNow(database).warn(copy);
           Sqlite.execute(copy, "DROP TABLE IF EXISTS quorate_state");
           StateRow.create(copy);
         }
@@ -87,10 +93,7 @@ record DatabaseImport(Path database, StateDirectory scratch) implements StateMac
   private static void checkRows(Connection db) throws SQLException {
     requireNone(Sqlite.column(
         db, "SELECT * FROM pragma_integrity_check WHERE integrity_check <> 'ok' LIMIT 10"));
-    requireNone(
-        Sqlite.column(
-            db,
-            "SELECT DISTINCT 'rows of ' || \"table\" || ' have no parent in ' || parent FROM pragma_foreign_key_check"));
+    requireNone(Sqlite.column(db, ForeignKeys.VIOLATIONS));
     Schema.checkSequences(db);
     for (String name : Sqlite.column(db, Table.NAMES)) {
       Table table = Table.read(db, name);

@@ -33,7 +33,7 @@ final class DateFunctions implements AutoCloseable {
       Set.of("DATE", "TIME", "DATETIME", "JULIANDAY", "UNIXEPOCH", "STRFTIME", "TIMEDIFF");
   static final Set<String> ZONE_MODIFIERS = Set.of("LOCALTIME", "UTC");
 
-  private static final Set<String> PRESENT = Set.of("NOW", "SUBSEC", "SUBSECOND");
+  static final Set<String> PRESENT = Set.of("NOW", "SUBSEC", "SUBSECOND");
   private static final DateTimeFormatter FORMAT =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -43,15 +43,25 @@ final class DateFunctions implements AutoCloseable {
   private Instant time = Instant.EPOCH;
   private @Nullable String formatted;
   private boolean hasReplacedNow;
+  private String lastName = "";
+  private List<@Nullable Object> lastValues = List.of();
+  private @Nullable Object lastResult;
 
   DateFunctions(Connection db, ErrorLatch errors) throws SQLException {
-    new SqlFunction(errors, none -> now().substring(0, 19)).define(db, "current_timestamp", 0);
-    new SqlFunction(errors, none -> now().substring(0, 10)).define(db, "current_date", 0);
-    new SqlFunction(errors, none -> now().substring(11, 19)).define(db, "current_time", 0);
+    defineKeyword(db, errors, "current_timestamp", none -> now().substring(0, 19));
+    defineKeyword(db, errors, "current_date", none -> now().substring(0, 10));
+    defineKeyword(db, errors, "current_time", none -> now().substring(11, 19));
     for (String name : NAMES) {
       new SqlFunction(errors, arguments -> call(name, arguments))
-          .defineForIndexes(db, name, name.equals("TIMEDIFF") ? 2 : SqlFunction.ANY_ARGUMENTS);
+          .defineAsConstant(db, name, name.equals("TIMEDIFF") ? 2 : SqlFunction.ANY_ARGUMENTS);
     }
+  }
+
+  /** Defines a keyword, and its twin for {@link ConstantTime}. */
+  private static void defineKeyword(
+      Connection db, ErrorLatch errors, String name, SqlFunction.Body body) throws SQLException {
+    new SqlFunction(errors, body).define(db, name, 0);
+    new SqlFunction(errors, body).defineAsConstant(db, ConstantTime.PREFIX + name, 0);
   }
 
   void beginCommand(Instant time) {
@@ -70,11 +80,18 @@ final class DateFunctions implements AutoCloseable {
 
   /** Notes the functions in the definition of an index, or in the generated columns of a table. */
   void noteIndexes(SqlStatement sql) {
-    for (int i : sql.placesInKeys()) {
-      if (NAMES.contains(sql.name(i)) && sql.isAt(i + 1, "(")) {
-        indexed.add(sql.name(i));
-      }
-    }
+    indexed.addAll(namesInKeys(sql));
+  }
+
+  static List<String> namesInKeys(SqlStatement sql) {
+    return sql.placesInKeys().stream()
+        .filter(i -> isCall(sql, i))
+        .map(sql::name)
+        .toList();
+  }
+
+  static boolean isCall(SqlStatement sql, int place) {
+    return sql.isAt(place + 1, "(") && NAMES.contains(sql.name(place));
   }
 
   private String now() {
@@ -111,7 +128,13 @@ final class DateFunctions implements AutoCloseable {
         }
       }
     }
-    return callBuiltIn(name, values.toArray());
+    // A statement often asks the same for each row.
+    if (!name.equals(lastName) || !values.equals(lastValues)) {
+      lastResult = callBuiltIn(name, values.toArray());
+      lastName = name;
+      lastValues = values;
+    }
+    return lastResult;
   }
 
   private String nowFor(String name) throws Refusal {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.sqlite.SQLiteConnection;
 
 /**
  * The connection that one command or read gets. Its proxies check the SQL, see each error before
@@ -29,6 +30,10 @@ final class GuardedConnection implements AutoCloseable {
    * The calls that leave nothing behind in a prepared statement, beside those that set a parameter.
    */
   private static final Set<String> TRACELESS = Set.of(
+      "execute",
+      "getResultSet",
+      "getUpdateCount",
+      "getLargeUpdateCount",
       "executeUpdate",
       "executeLargeUpdate",
       "executeQuery",
@@ -46,9 +51,21 @@ final class GuardedConnection implements AutoCloseable {
   interface Interceptor {
     @Nullable
     Object execute(SqlStatement sql, Call call) throws SQLException;
+
+    /** Returns the timer for one execution and its rows. No timeout may decide a command. */
+    default Timer timer(int timeoutSeconds) {
+      return Call::run;
+    }
   }
 
-  private final Connection db;
+  /** Code around each call in which SQLite works on one execution. */
+  interface Timer {
+    @Nullable
+    Object run(Call call) throws SQLException;
+  }
+
+  private final SQLiteConnection db;
+  private final DeepStack stack;
   private final StatementCache statements;
   private final ErrorLatch errors;
   private final Interceptor interceptor;
@@ -56,9 +73,10 @@ final class GuardedConnection implements AutoCloseable {
   private final Guard root;
 
   GuardedConnection(
-      Connection db, StatementCache statements, ErrorLatch errors, Interceptor interceptor) {
+      SQLiteConnection db, StatementCache statements, ErrorLatch errors, Interceptor interceptor) {
     this.db = db;
     this.statements = statements;
+    stack = statements.stack();
     this.errors = errors;
     this.interceptor = interceptor;
     root = new ConnectionGuard();
@@ -68,9 +86,18 @@ final class GuardedConnection implements AutoCloseable {
     return (Connection) root.proxy;
   }
 
+  /** Saves the driver's query for generated keys, if this statement is one of ours. */
+  static void skipKeys(PreparedStatement statement) {
+    if (Proxy.isProxyClass(statement.getClass())
+        && Proxy.getInvocationHandler(statement) instanceof PreparedGuard guard) {
+      guard.wantsKeys = false;
+    }
+  }
+
   @Override
   public void close() throws SQLException {
     root.isClosed = true;
+    stack.close();
     for (Guard guard : List.copyOf(open)) {
       try {
         guard.close();
@@ -129,6 +156,10 @@ final class GuardedConnection implements AutoCloseable {
     Object call(Method method, Object[] arguments) throws SQLException {
       if (method.getName().equals("cancel") && statements.rules() == SqlRules.COMMAND) {
         throw new Refusal("cancel", "it would undo other commands too. Use smaller commands");
+      } else if (method.getName().equals("next") && parent instanceof StatementGuard statement) {
+        return statement.nextRow(() -> forward(method, arguments));
+      } else if (target instanceof DatabaseMetaData && method.getReturnType() == ResultSet.class) {
+        return stack.runOnAll(() -> forward(method, arguments));
       }
       return forward(method, arguments);
     }
@@ -138,7 +169,6 @@ final class GuardedConnection implements AutoCloseable {
         return method.invoke(target, arguments);
       } catch (ReflectiveOperationException e) {
         Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
-        errors.note(cause);
         if (cause instanceof SQLException failure) {
           throw failure;
         } else if (cause instanceof Error error) {
@@ -211,13 +241,45 @@ final class GuardedConnection implements AutoCloseable {
     }
   }
 
+  private class StatementGuard extends Guard {
+    boolean wantsKeys = true;
+    private Timer timer = Call::run;
+    private @Nullable SqlStatement executed;
+
+    StatementGuard(Class<? extends Statement> type, Statement statement) {
+      super(type, statement, root);
+    }
+
+    final @Nullable Object execute(SqlStatement sql, Call call) throws SQLException {
+      executed = sql;
+      timer = interceptor.timer(((Statement) target).getQueryTimeout());
+      return stack.run(sql, () -> interceptor.execute(sql, () -> callDriver(sql, call)));
+    }
+
+    private @Nullable Object callDriver(SqlStatement sql, Call call) throws SQLException {
+      db.getConnectionConfig().setGetGeneratedKeys(wantsKeys && sql.canInsert());
+      try {
+        return timer.run(call);
+      } catch (Throwable e) {
+        errors.note(e); // A later error of the interceptor could hide this one.
+        throw e;
+      } finally {
+        db.getConnectionConfig().setGetGeneratedKeys(false);
+      }
+    }
+
+    final @Nullable Object nextRow(Call call) throws SQLException {
+      return executed == null ? call.run() : stack.step(executed, () -> timer.run(call));
+    }
+  }
+
   /** A plain statement, which runs scripts and batches one statement at a time. */
-  private final class ScriptGuard extends Guard {
+  private final class ScriptGuard extends StatementGuard {
     private final Statement statement;
     private final List<SqlStatement> batch = new ArrayList<>();
 
     ScriptGuard(Statement statement) {
-      super(Statement.class, statement, root);
+      super(Statement.class, statement);
       this.statement = statement;
     }
 
@@ -236,7 +298,7 @@ final class GuardedConnection implements AutoCloseable {
         case "executeLargeUpdate" -> result = runScript((String) arguments[0]);
         case "executeQuery" -> {
           SqlStatement sql = rules.checkSingle((String) arguments[0]);
-          result = interceptor.execute(sql, () -> forward(method, sql.text()));
+          result = execute(sql, () -> forward(method, sql.text()));
         }
         case "execute" -> {
           result = false;
@@ -270,27 +332,21 @@ final class GuardedConnection implements AutoCloseable {
       }
     }
 
-    /** Notes an error at once, because a later one of the interceptor could hide it. */
     private Object run(SqlStatement sql, Call call) throws SQLException {
-      return requireNonNull(interceptor.execute(sql, () -> {
-        try {
-          return call.run();
-        } catch (Throwable e) {
-          errors.note(e);
-          throw e;
-        }
-      }));
+      return requireNonNull(execute(sql, call));
     }
   }
 
-  private final class PreparedGuard extends Guard {
+  private final class PreparedGuard extends StatementGuard {
     private final StatementCache.Prepared prepared;
     private @Nullable ResultSet rows;
     private boolean isReusable = true;
     private boolean hasOwnKeys;
+    private boolean hasOwnCount;
+    private boolean hasWaitingRows;
 
     PreparedGuard(StatementCache.Prepared prepared) {
-      super(PreparedStatement.class, prepared.statement(), root);
+      super(PreparedStatement.class, prepared.statement());
       this.prepared = prepared;
     }
 
@@ -299,10 +355,16 @@ final class GuardedConnection implements AutoCloseable {
     Object call(Method method, Object[] arguments) throws SQLException {
       String name = method.getName();
       isReusable &= (name.startsWith("set") && arguments.length > 1) || TRACELESS.contains(name);
+      hasOwnCount |= name.equals("getMoreResults");
       if (name.equals("getMetaData")) { // The driver forgets the columns of a used statement.
-        PreparedStatement unused = db.prepareStatement(prepared.sql().text());
-        open.add(new Guard(Statement.class, unused, this));
-        return unused.getMetaData();
+        return unused().getMetaData();
+      } else if (name.endsWith("UpdateCount") && !hasOwnCount) { // Only execute() sets the count.
+        long count = unused().getLargeUpdateCount();
+        return name.equals("getUpdateCount") ? (Object) (int) count : (Object) count;
+      } else if (name.equals("getResultSet")) {
+        rows = (ResultSet) forward(method, arguments);
+        hasWaitingRows = false;
+        return rows;
       } else if (name.equals("getGeneratedKeys") && !hasOwnKeys) {
         Statement unused = db.createStatement(); // A used one has the closed keys of its last use.
         open.add(new Guard(Statement.class, unused, this));
@@ -311,7 +373,9 @@ final class GuardedConnection implements AutoCloseable {
         return super.call(method, arguments);
       }
       try {
-        Object result = interceptor.execute(prepared.sql(), () -> forward(method, arguments));
+        Object result = execute(prepared.sql(), () -> forward(method, arguments));
+        hasOwnCount |= name.equals("execute");
+        hasWaitingRows = Boolean.TRUE.equals(result);
         if (result instanceof ResultSet opened) {
           rows = opened;
         } else if (!name.endsWith("Batch")) {
@@ -324,9 +388,15 @@ final class GuardedConnection implements AutoCloseable {
       }
     }
 
+    private PreparedStatement unused() throws SQLException {
+      PreparedStatement unused = statements.prepare(prepared.sql());
+      open.add(new Guard(Statement.class, unused, this));
+      return unused;
+    }
+
     @Override
     void release() throws SQLException {
-      if (!isReusable || errors.isBroken()) {
+      if (!isReusable || hasWaitingRows || errors.isBroken()) {
         super.release();
         return;
       }

@@ -12,10 +12,12 @@ import org.sqlite.SQLiteConnection;
 /** A read transaction that becomes a snapshot. The WAL grows for as long as it is open. */
 final class PinnedCapture implements StateMachine.Capture {
   private final StateDirectory files;
+  private final ReadGate gate;
   private final SQLiteConnection pinned;
 
-  PinnedCapture(StateDirectory files, Path file) throws SQLException {
+  PinnedCapture(StateDirectory files, Path file, ReadGate gate) throws SQLException {
     this.files = files;
+    this.gate = gate;
     pinned = Sqlite.openReadOnly(file);
     try {
       Sqlite.beginRead(pinned);
@@ -23,6 +25,7 @@ final class PinnedCapture implements StateMachine.Capture {
       Sqlite.closeAfter(e, pinned);
       throw e;
     }
+    gate.pin(this);
   }
 
   @Override
@@ -47,6 +50,8 @@ final class PinnedCapture implements StateMachine.Capture {
       pinned.close();
     } catch (SQLException e) {
       throw new IOException(e);
+    } finally {
+      gate.unpin(this);
     }
   }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.sqlite;
 
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -15,15 +16,19 @@ final class Schema {
   private final RowDigest rows;
   private final DateFunctions dates;
   private final StatementCache statements;
+  private final ForeignKeys keys;
+  private final IndexedNow indexedNow;
   private boolean hasChanged;
   private boolean hasStatistics;
 
-  Schema(Connection db, RowDigest rows, DateFunctions dates, StatementCache statements)
+  Schema(Connection db, Path file, RowDigest rows, DateFunctions dates, StatementCache statements)
       throws SQLException {
     this.db = db;
     this.rows = rows;
     this.dates = dates;
     this.statements = statements;
+    keys = new ForeignKeys(db, statements.stack());
+    indexedNow = new IndexedNow(file);
     rows.watchNewTables();
     reload();
   }
@@ -36,6 +41,8 @@ final class Schema {
       case "PRAGMA" -> {
         if (SqlRules.setsPragma(sql)) {
           rows.addStatement(sql);
+        } else if (ForeignKeys.isSetting(sql)) {
+          keys.set(sql);
         }
         yield call.run();
       }
@@ -54,7 +61,7 @@ final class Schema {
   private @Nullable Object change(SqlStatement sql, GuardedConnection.Call call)
       throws SQLException {
     if (sql.isAt(0, "DROP", "TABLE")) {
-      requireUnreferenced(sql.target());
+      keys.requireDroppable(sql.target());
     } else if (sql.isAt(0, "ALTER")) {
       requireSameKeys(sql);
       rows.unwatch(sql.target()); // SQLite would not drop a column that a trigger uses.
@@ -84,6 +91,7 @@ final class Schema {
   private void afterChange(SqlStatement sql) throws SQLException {
     hasChanged = true;
     statements.clear();
+    statements.stack().forgetSchema();
     try {
       for (Table table : rows.watchNewTables()) {
         if (sql.isAt(0, "CREATE")) {
@@ -102,8 +110,14 @@ final class Schema {
     return Sqlite.column(db, "PRAGMA schema_version");
   }
 
+  /** Throws the violation of a foreign key that the command has deferred. */
+  void checkCommand() throws SQLException {
+    keys.checkDeferred();
+  }
+
   /** Brings the connection into the state that it would have after a restart. */
   void endCommand() throws SQLException {
+    keys.endCommand();
     if (hasChanged) {
       reload();
     } else if (hasStatistics && dates.hasReplacedNow()) {
@@ -116,8 +130,10 @@ final class Schema {
    */
   private void reload() throws SQLException {
     statements.clear();
+    statements.stack().forgetSchema();
     Sqlite.execute(db, "PRAGMA writable_schema = RESET");
     findIndexedDates();
+    indexedNow.warn(db);
     hasStatistics = Sqlite.hasTable(db, "sqlite_stat4");
     hasChanged = false;
   }
@@ -150,23 +166,6 @@ final class Schema {
             "the new column " + column,
             sql.target()
                 + " has that name in double quotes, as a text. Drop that index or generated column first");
-      }
-    }
-  }
-
-  /** Refuses to drop a parent, because SQLite first deletes its rows, and that cascades. */
-  private void requireUnreferenced(String parent) throws SQLException {
-    String references = """
-        SELECT group_concat(printf('"%w" NOT NULL', "from"), ' AND ')
-        FROM pragma_foreign_key_list(?) WHERE "table" = ? COLLATE NOCASE GROUP BY id""";
-    for (String child : Sqlite.column(db, Table.NAMES + " AND name <> ? COLLATE NOCASE", parent)) {
-      for (String isSet : Sqlite.column(db, references, child, parent)) {
-        if (Sqlite.exists(db, Sqlite.quote(child) + " WHERE " + isSet)) {
-          throw new Refusal(
-              "DROP TABLE " + parent,
-              "rows of " + child
-                  + " still reference it. To rebuild a table, copy its children too, and drop them first");
-        }
       }
     }
   }

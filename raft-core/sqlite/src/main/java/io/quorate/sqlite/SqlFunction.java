@@ -29,7 +29,8 @@ final class SqlFunction extends Function {
     create(db, name, this, arguments, 0);
   }
 
-  void defineForIndexes(Connection db, String name, int arguments) throws SQLException {
+  /** Adds a function that indexes may use, and that SQLite calls once for constant arguments. */
+  void defineAsConstant(Connection db, String name, int arguments) throws SQLException {
     create(db, name, this, arguments, FLAG_DETERMINISTIC);
   }
 

@@ -56,7 +56,15 @@ enum SqlRules {
         }
       }
     }
+    statements.replaceAll(this::forSqlite);
     return statements;
+  }
+
+  private SqlStatement forSqlite(SqlStatement sql) {
+    if (ForeignKeys.isSetting(sql)) {
+      return ForeignKeys.withoutEffect(sql);
+    }
+    return this == COMMAND ? ConstantTime.rewrite(sql) : sql;
   }
 
   SqlStatement checkSingle(String script) throws Refusal {
@@ -83,7 +91,11 @@ enum SqlRules {
         checkTarget(sql);
       }
       case "PRAGMA" -> {
-        checkPragma(sql.target());
+        if (ForeignKeys.PRAGMAS.contains(sql.target())) {
+          ForeignKeys.check(sql);
+        } else {
+          checkPragma(sql.target());
+        }
         checkTarget(sql);
       }
       case "EXPLAIN" -> {
@@ -139,10 +151,8 @@ enum SqlRules {
   }
 
   private void checkPragma(String name) throws Refusal {
-    if (name.equals("FOREIGN_KEYS") || name.equals("DEFER_FOREIGN_KEYS")) {
-      throw new Refusal(
-          "PRAGMA " + name,
-          "foreign keys are always checked at once. To rebuild a table, copy its children too, and drop them first");
+    if (ForeignKeys.PRAGMAS.contains(name)) {
+      throw new Refusal("the table pragma_" + name, "use the statement PRAGMA " + name);
     }
     if (!STORED_PRAGMAS.contains(name)
         && !SCHEMA_PRAGMAS.contains(name)
@@ -172,7 +182,7 @@ enum SqlRules {
     if (sql.isAt(place, "DEFERRABLE", "INITIALLY", "DEFERRED") && !sql.isAt(place - 1, "NOT")) {
       throw new Refusal(
           "a deferred foreign key",
-          "its violation would fail the commit of many commands. Remove INITIALLY DEFERRED, and insert the parent first");
+          "its violation would fail the commit of many commands. Remove INITIALLY DEFERRED, and use PRAGMA defer_foreign_keys = ON in the command");
     }
   }
 

@@ -6,10 +6,15 @@ import io.quorate.sqlite.Tokenizer.Token;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** One statement and its tokens. A place before or after the tokens counts as an empty word. */
-record SqlStatement(String text, List<Token> tokens) {
-  private static final Token NONE = new Token(Kind.BARE, "");
+final class SqlStatement {
+  /** The length up to which a statement is an everyday one, and not generated. */
+  static final int USUAL_LENGTH = 4096;
+
+  private static final Token NONE = new Token(Kind.BARE, "", 0);
+  private static final Set<String> LITERAL_WORDS = Set.of("NULL", "TRUE", "FALSE");
 
   /** The words after which SQLite takes a text in single quotes for a name. */
   private static final Set<String> BEFORE_NAME = Set.of(
@@ -35,6 +40,44 @@ record SqlStatement(String text, List<Token> tokens) {
   private static final Set<String> BEFORE_LIST =
       Set.of("FROM", "SELECT", "BY", "SET", "RETURNING", "(");
 
+  private final String text;
+  private final List<Token> tokens;
+  private long levels = -1;
+  private @Nullable SchemaNesting schemaOfReach;
+  private SchemaNesting.@Nullable Reach reach;
+
+  /** Creates a statement. SQLite gets the text, and all checks read the tokens. */
+  SqlStatement(String text, List<Token> tokens) {
+    this.text = text;
+    this.tokens = tokens;
+  }
+
+  String text() {
+    return text;
+  }
+
+  List<Token> tokens() {
+    return tokens;
+  }
+
+  /** Returns the statement's own {@link Nesting}. */
+  long levels() {
+    if (levels < 0) {
+      levels = Nesting.of(this);
+    }
+    return levels;
+  }
+
+  /** Returns what was noted for this schema, so that a reused statement is not measured again. */
+  SchemaNesting.@Nullable Reach reachIn(SchemaNesting schema) {
+    return schema.equals(schemaOfReach) ? reach : null;
+  }
+
+  void noteReach(SchemaNesting schema, SchemaNesting.Reach reach) {
+    schemaOfReach = schema;
+    this.reach = reach;
+  }
+
   int size() {
     return tokens.size();
   }
@@ -57,6 +100,23 @@ record SqlStatement(String text, List<Token> tokens) {
 
   boolean isQuotedAsText(int place) {
     return token(place).kind() == Kind.TEXT;
+  }
+
+  /** Returns whether this token is a value, a parameter or a sign. */
+  boolean isLiteral(int place) {
+    String word = keyword(place);
+    if (word.isEmpty()) {
+      return isQuotedAsText(place);
+    }
+    char first = word.charAt(0);
+    return (first < 0x80 && first != '_' && !Character.isLetter(first))
+        || LITERAL_WORDS.contains(word)
+        || (word.equals("X") && isQuotedAsText(place + 1));
+  }
+
+  boolean hasKeyword(String word) {
+    return tokens.stream()
+        .anyMatch(token -> token.kind() == Kind.BARE && token.value().equals(word));
   }
 
   boolean canBeName(int place) {
@@ -125,8 +185,12 @@ record SqlStatement(String text, List<Token> tokens) {
         && !isAt(place + 1, "(");
   }
 
+  /** Returns whether the driver should look for keys. That takes minutes in a long WITH query. */
   boolean canInsert() {
-    return isAt(0, "INSERT") || isAt(0, "REPLACE") || isAt(0, "WITH");
+    return isAt(0, "INSERT")
+        || isAt(0, "REPLACE")
+        || (isAt(0, "WITH")
+            && (text.length() <= USUAL_LENGTH || hasKeyword("INSERT") || hasKeyword("REPLACE")));
   }
 
   boolean mentions(String name) {

@@ -35,6 +35,8 @@ final class Sqlite {
   static SQLiteConnection openReadOnly(Path file) throws SQLException {
     SQLiteConfig config = new SQLiteConfig();
     config.setReadOnly(true);
+    config.enforceForeignKeys(true); // The pragma of a read then gives the answer of a command.
+    config.setGetGeneratedKeys(false);
     return open(file, config);
   }
 
@@ -72,6 +74,16 @@ final class Sqlite {
       }
       return values;
     }
+  }
+
+  /** Returns the statements that have created the objects of one type. */
+  static List<SqlStatement> definitions(Connection db, String type) throws SQLException {
+    List<SqlStatement> statements = new ArrayList<>();
+    for (String sql :
+        column(db, "SELECT sql FROM sqlite_schema WHERE type = ? AND sql NOT NULL", type)) {
+      statements.addAll(Tokenizer.split(sql));
+    }
+    return statements;
   }
 
   static boolean exists(Connection db, String from, Object... parameters) throws SQLException {

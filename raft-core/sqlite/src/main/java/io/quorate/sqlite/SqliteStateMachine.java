@@ -77,6 +77,7 @@ public abstract class SqliteStateMachine<C, R> implements DurableStateMachine<C,
   private final transient StateDirectory files;
   private final transient Path file;
   private final transient Digest digest;
+  private final transient ReadGate gate = new ReadGate();
   private final transient ReaderPool readers;
   private transient volatile CommandRunner runner;
   private transient volatile @Nullable Thread applying;
@@ -100,9 +101,9 @@ public abstract class SqliteStateMachine<C, R> implements DurableStateMachine<C,
     this.digest = requireNonNull(digest, "digest");
     files = StateDirectory.open(directory);
     file = files.current().resolve(Sqlite.FILE);
-    readers = new ReaderPool(file);
+    readers = new ReaderPool(file, gate);
     try {
-      runner = CommandRunner.open(file, digest);
+      runner = CommandRunner.open(file, digest, gate);
     } catch (IOException | RuntimeException | Error e) {
       Sqlite.closeAfter(e, files);
       throw e;
@@ -156,6 +157,7 @@ public abstract class SqliteStateMachine<C, R> implements DurableStateMachine<C,
             "the statement has " + expected + " parameters, but got " + parameters.length);
       }
       Sqlite.bind(statement, parameters);
+      GuardedConnection.skipKeys(statement);
       return statement.executeUpdate();
     }
   }
@@ -164,7 +166,12 @@ public abstract class SqliteStateMachine<C, R> implements DurableStateMachine<C,
    * Runs a query in a read-only transaction on this server's database, beside commands and other
    * reads. Call it within {@link RaftNode#readOn} or {@link RaftNode#read} for a linearizable
    * answer, because it may otherwise be stale. Here, SQL uses the machine's clock and random
-   * numbers.
+   * numbers, and {@code setQueryTimeout} limits the time that SQLite spends on a query.
+   *
+   * <p>A read may wait for up to a second while a large WAL is emptied. Its queries fail once it
+   * has held up a close for 5 s, or once it has held up a restore or commands for 5 s beyond the
+   * timeout of its {@code readOn} or {@code read}. Outside those methods, it may hold up a restore
+   * for 30 s.
    *
    * @throws IllegalStateException with an {@code SQLException} as its cause, or within a command
    */
@@ -237,7 +244,7 @@ public abstract class SqliteStateMachine<C, R> implements DurableStateMachine<C,
   @Override
   public final Capture snapshot(StatePosition position) {
     try {
-      return new PinnedCapture(files, file);
+      return new PinnedCapture(files, file, gate);
     } catch (SQLException e) {
       throw Sqlite.unchecked(e);
     }
@@ -245,9 +252,9 @@ public abstract class SqliteStateMachine<C, R> implements DurableStateMachine<C,
 
   @Override
   public final void restore(InputStream in, StatePosition position) throws IOException {
-    readers.whileClosed(() -> {
+    readers.whileReplaced(() -> {
       files.restore(in, runner);
-      runner = CommandRunner.open(file, digest);
+      runner = CommandRunner.open(file, digest, gate);
     });
   }
 

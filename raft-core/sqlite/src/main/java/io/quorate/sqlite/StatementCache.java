@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.sqlite;
 
+import static java.util.Objects.requireNonNull;
+
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -13,23 +15,34 @@ import java.util.Map;
  */
 final class StatementCache {
   private static final int MAX_STATEMENTS = 128;
-  private static final int MAX_LENGTH = 4096;
 
   /** A checked statement. Its generation tells for which schema it was prepared. */
   record Prepared(String key, SqlStatement sql, PreparedStatement statement, long generation) {}
 
   private final Connection db;
   private final SqlRules rules;
+  private final DeepStack stack;
   private final Map<String, Prepared> idle = new LinkedHashMap<>();
   private long generation;
 
-  StatementCache(Connection db, SqlRules rules) {
+  StatementCache(Connection db, SqlRules rules, DeepStack stack) {
     this.db = db;
     this.rules = rules;
+    this.stack = stack;
   }
 
   SqlRules rules() {
     return rules;
+  }
+
+  DeepStack stack() {
+    return stack;
+  }
+
+  /** Returns a statement that has never run. */
+  PreparedStatement prepare(SqlStatement sql) throws SQLException {
+    return (PreparedStatement)
+        requireNonNull(stack.run(sql, () -> db.prepareStatement(sql.text())));
   }
 
   Prepared take(String text) throws SQLException {
@@ -38,7 +51,7 @@ final class StatementCache {
       return known;
     }
     SqlStatement sql = rules.checkSingle(text);
-    PreparedStatement statement = db.prepareStatement(sql.text());
+    PreparedStatement statement = prepare(sql);
     if (statement.getParameterMetaData().getParameterCount() > 0) {
       statement.setObject(1, null); // The driver tells unset parameters from cleared ones.
     }
@@ -48,7 +61,7 @@ final class StatementCache {
   void giveBack(Prepared used) throws SQLException {
     if (rules == SqlRules.READ
         || used.generation() != generation
-        || used.key().length() > MAX_LENGTH
+        || used.key().length() > SqlStatement.USUAL_LENGTH
         || used.sql().isAt(0, "PRAGMA")
         || idle.putIfAbsent(used.key(), used) != null) {
       used.statement().close();

@@ -41,8 +41,7 @@ record Table(
     String query = "SELECT sql FROM sqlite_schema WHERE type = 'table' AND name = ?";
     return Tokenizer.split(Sqlite.column(db, query, table).get(0))
         .get(0)
-        .tokens()
-        .contains(new Tokenizer.Token(Tokenizer.Kind.BARE, "AUTOINCREMENT"));
+        .hasKeyword("AUTOINCREMENT");
   }
 
   private static List<String> columns(Connection db, String table, String condition)

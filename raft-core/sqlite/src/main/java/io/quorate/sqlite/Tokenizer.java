@@ -16,10 +16,15 @@ final class Tokenizer {
     TEXT
   }
 
-  /** A token without its quotes. Except for a text, its value is in upper case. */
-  record Token(Kind kind, String value) {}
+  /**
+   * A token without its quotes. Except for a text, its value is in upper case.
+   *
+   * @param offset the place of its first character in the statement
+   */
+  record Token(Kind kind, String value, int offset) {}
 
   private final String script;
+  private int startOfStatement;
   private int next;
 
   private Tokenizer(String script) {
@@ -54,7 +59,7 @@ final class Tokenizer {
   }
 
   private SqlStatement statement() {
-    int start = next;
+    startOfStatement = next;
     int end = next;
     List<Token> tokens = new ArrayList<>();
     SqlStatement soFar = new SqlStatement("", tokens);
@@ -67,7 +72,7 @@ final class Tokenizer {
       tokens.add(token());
       end = next;
     }
-    return new SqlStatement(script.substring(start, end), tokens);
+    return new SqlStatement(script.substring(startOfStatement, end), tokens);
   }
 
   private boolean findToken() {
@@ -99,7 +104,7 @@ final class Tokenizer {
     if (isParameter && isOneOf("(")) { // As in Tcl, $name(...) is one token, even with quotes.
       skipPast(")", next);
     }
-    return new Token(Kind.BARE, upperCase(script.substring(start, next)));
+    return new Token(Kind.BARE, upperCase(script.substring(start, next)), start - startOfStatement);
   }
 
   private Token quoted() {
@@ -111,9 +116,10 @@ final class Tokenizer {
     } while (opening != '[' && isOneOf(closing));
     String value =
         script.substring(start, Math.max(start, next - 1)).replace(closing + closing, closing);
+    int offset = start - 1 - startOfStatement;
     return opening == '\''
-        ? new Token(Kind.TEXT, value)
-        : new Token(Kind.QUOTED_NAME, upperCase(value));
+        ? new Token(Kind.TEXT, value, offset)
+        : new Token(Kind.QUOTED_NAME, upperCase(value), offset);
   }
 
   private void skipPast(String end, int from) {

@@ -41,7 +41,7 @@ class FormatPromiseTest extends WithDatabase {
     CREATE TABLE pragma_table_xinfo (a)
     ALTER TABLE child RENAME TO pragma_index_info
     PRAGMA foreign_keys = OFF
-    PRAGMA defer_foreign_keys = ON
+    PRAGMA defer_foreign_keys = maybe
     PRAGMA temp.user_version = 1
     PRAGMA page_count
     SELECT * FROM pragma_database_list

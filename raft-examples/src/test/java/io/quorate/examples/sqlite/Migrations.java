@@ -15,17 +15,14 @@ final class Migrations {
       """;
 
   static final String OVERDRAFT = """
-      CREATE TABLE account2 (id INTEGER PRIMARY KEY, owner TEXT NOT NULL,
+      CREATE INDEX by_source ON transfer (source);
+      CREATE INDEX by_target ON transfer (target);
+      PRAGMA defer_foreign_keys = ON;
+      CREATE TABLE copy (id INTEGER PRIMARY KEY, owner TEXT NOT NULL,
         balance INTEGER NOT NULL CONSTRAINT covered CHECK (balance >= -100)) STRICT;
-      CREATE TABLE transfer2 (id INTEGER PRIMARY KEY, at TEXT DEFAULT CURRENT_TIMESTAMP,
-        source INTEGER REFERENCES account2, target INTEGER REFERENCES account2,
-        amount INTEGER CHECK (amount > 0)) STRICT;
-      INSERT INTO account2 SELECT * FROM account;
-      INSERT INTO transfer2 SELECT * FROM transfer;
-      DROP TABLE transfer;
+      INSERT INTO copy SELECT * FROM account;
       DROP TABLE account;
-      ALTER TABLE account2 RENAME TO account;
-      ALTER TABLE transfer2 RENAME TO transfer;
+      ALTER TABLE copy RENAME TO account;
       """;
 
   private Migrations() {}

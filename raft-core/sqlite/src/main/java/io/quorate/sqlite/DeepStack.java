@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.sqlite;
+
+import io.quorate.sqlite.GuardedConnection.Call;
+import io.quorate.sqlite.SchemaNesting.Reach;
+import java.sql.SQLException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.jspecify.annotations.Nullable;
+import org.sqlite.SQLiteConnection;
+
+/**
+ * The stack for SQL with a deep {@link Nesting}. An overflow in native code ends the process, so
+ * such SQL runs on a thread whose stack is made for it, while the caller waits. The free stack
+ * never decides anything, so all servers agree.
+ */
+final class DeepStack implements AutoCloseable {
+  /** No statement within SQLite's limit of a million bytes has more levels by itself. */
+  static final long MAX_LEVELS = 1_000_000;
+
+  /** The levels that fit into the JVM's default stack, beside the caller's frames. */
+  static final long USUAL_LEVELS = 500;
+
+  /** Room for the recursions that SQLite limits itself: patterns, triggers and JSON. */
+  private static final long BASE_BYTES = 8 << 20;
+
+  private static final long BYTES_OF_LEVEL = 1536;
+
+  /** SQLite's limit for views in views, which counts only those whose columns it has not cached. */
+  private static final int MAX_NEW_VIEWS = 1000;
+
+  interface SchemaSource {
+    SchemaNesting load() throws SQLException;
+  }
+
+  private final SQLiteConnection db;
+  private final SchemaSource source;
+  private final boolean mustAgree;
+  private @Nullable SchemaNesting schema;
+  private @Nullable ExecutorService thread;
+  private long levelsOfThread;
+
+  private DeepStack(SQLiteConnection db, SchemaSource source, boolean mustAgree) {
+    this.db = db;
+    this.source = source;
+    this.mustAgree = mustAgree;
+  }
+
+  static DeepStack ofCommands(SQLiteConnection db) {
+    return new DeepStack(db, () -> new SchemaNesting(db), true);
+  }
+
+  static DeepStack ofReads(SQLiteConnection db, SchemaSource source) {
+    return new DeepStack(db, source, false);
+  }
+
+  void forgetSchema() {
+    schema = null;
+  }
+
+  private SchemaNesting schema() throws SQLException {
+    if (schema == null) {
+      schema = source.load();
+    }
+    return schema;
+  }
+
+  /** Runs a call that may compile a statement. */
+  @Nullable
+  Object run(SqlStatement sql, Call call) throws SQLException {
+    return run(SchemaNesting.isSelfContained(sql) ? Reach.of(sql) : schema().of(sql), call);
+  }
+
+  /** Runs a call that computes the next row of a statement. */
+  @Nullable
+  Object step(SqlStatement sql, Call call) throws SQLException {
+    Reach reach = schema().of(sql);
+    return reach.recursesForRows() ? run(reach, call) : call.run();
+  }
+
+  /** Runs a call that may look at each object of the schema. */
+  @Nullable
+  Object runOnAll(Call call) throws SQLException {
+    return run(schema().ofAll(), call);
+  }
+
+  /** Runs a call that may read each table, but no view. */
+  @Nullable
+  Object runOnTables(Call call) throws SQLException {
+    return run(schema().ofTables(), call);
+  }
+
+  private @Nullable Object run(Reach reach, Call call) throws SQLException {
+    if (reach.levels() > MAX_LEVELS) {
+      throw new Refusal(
+          "SQL that is nested " + reach.levels() + " levels deep, with its views and triggers,",
+          "the limit is " + MAX_LEVELS + ". Use shorter chains of views and subqueries");
+    }
+    // Within a function that SQLite has called, another thread would wait for the connection.
+    if (reach.levels() <= USUAL_LEVELS || Thread.holdsLock(db.getDatabase())) {
+      return call.run();
+    }
+    if (mustAgree && reach.views() >= MAX_NEW_VIEWS - 1) {
+      Sqlite.execute(db, "PRAGMA writable_schema = RESET"); // A restarted server has no cache.
+    }
+    try {
+      return CompletableFuture.supplyAsync(() -> unchecked(call), threadFor(reach.levels()))
+          .join();
+    } catch (CompletionException e) {
+      if (e.getCause() instanceof SQLException failure) {
+        throw failure;
+      } else if (e.getCause() instanceof Error error) {
+        throw error;
+      }
+      throw e.getCause() instanceof RuntimeException failure ? failure : e;
+    }
+  }
+
+  private static @Nullable Object unchecked(Call call) {
+    try {
+      return call.run();
+    } catch (SQLException e) {
+      throw new CompletionException(e);
+    }
+  }
+
+  private ExecutorService threadFor(long levels) {
+    if (thread == null || levelsOfThread < levels) {
+      close();
+      levelsOfThread = levels;
+      thread = Executors.newSingleThreadExecutor(task -> {
+        var deep =
+            new Thread(null, task, "quorate-sqlite-deep", BASE_BYTES + levels * BYTES_OF_LEVEL);
+        deep.setDaemon(true);
+        return deep;
+      });
+    }
+    return thread;
+  }
+
+  /** Ends the thread, which frees its stack. A later call starts another one. */
+  @Override
+  public void close() {
+    if (thread != null) {
+      thread.shutdown();
+      thread = null;
+    }
+  }
+}

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.sqlite;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/**
+ * An upper bound of how deeply SQLite recurses when it compiles a text, in <i>levels</i>. A level
+ * takes less than 1 KiB of the native stack on Linux x86-64.
+ *
+ * <p>SQLite limits the depth of one expression, but not the chains that it builds: the rows of
+ * VALUES, compounds that end with VALUES, common table expressions, views and generated columns. It
+ * also puts the expressions of one link into those of the next. So each row and each SELECT counts,
+ * and the deepest expressions of all subqueries are added. The items of a list lie side by side,
+ * and only the deepest one counts.
+ */
+final class Nesting {
+  private static final int LEVELS_OF_ROW = 3;
+  private static final int LEVELS_OF_SELECT = 4;
+
+  /** The tokens between two parentheses, or those of the whole statement. */
+  private static final class Group {
+    final boolean isLink;
+    final boolean isRow;
+    boolean isLiteral = true;
+    int tokensOfItem;
+    int deepestInItem;
+    int deepestItem;
+
+    Group(boolean isLink, boolean isRow) {
+      this.isLink = isLink;
+      this.isRow = isRow;
+    }
+
+    int endItem() {
+      deepestItem = Math.max(deepestItem, tokensOfItem + deepestInItem);
+      tokensOfItem = 0;
+      deepestInItem = 0;
+      return deepestItem;
+    }
+  }
+
+  private final Deque<Group> outer = new ArrayDeque<>();
+  private Group group = new Group(true, false);
+  private long levels;
+  private long rows;
+  private long computedRows;
+
+  private Nesting() {}
+
+  /** Returns the levels of a statement, without those of the views and triggers that it uses. */
+  static long of(SqlStatement sql) {
+    return new Nesting().count(sql);
+  }
+
+  private long count(SqlStatement sql) {
+    boolean chainsAllRows = sql.isAt(0, "CREATE");
+    for (int i = 0; i < sql.size(); i++) {
+      group.isLiteral &= sql.isLiteral(i);
+      chainsAllRows |= sql.isAt(i, "WITH");
+      switch (sql.keyword(i)) {
+        case "(" -> open(sql, i);
+        case ")" -> close();
+        case ",", ";" -> group.endItem();
+        // SQLite turns each window into a subquery.
+        case "SELECT", "VALUES", "OVER" -> levels += LEVELS_OF_SELECT;
+        default -> group.tokensOfItem++;
+      }
+    }
+    while (!outer.isEmpty()) {
+      close();
+    }
+    // Adjacent rows of literals are one link, except beside WITH and in the schema.
+    long links = chainsAllRows ? rows : Math.min(rows, 2 * computedRows);
+    return levels + links * LEVELS_OF_ROW + group.endItem();
+  }
+
+  private void open(SqlStatement sql, int place) {
+    boolean isLink = sql.isAt(place - 1, "AS")
+        || sql.isAt(place + 1, "SELECT")
+        || sql.isAt(place + 1, "VALUES")
+        || sql.isAt(place + 1, "WITH");
+    group.tokensOfItem += 2; // A join in parentheses is a subquery.
+    outer.push(group);
+    group = new Group(isLink, sql.isAt(place - 2, ")", ","));
+  }
+
+  private void close() {
+    if (outer.isEmpty()) {
+      return;
+    }
+    Group inner = group;
+    group = outer.pop();
+    group.isLiteral &= inner.isLiteral;
+    if (inner.isLink) {
+      levels += inner.endItem();
+    } else {
+      group.deepestInItem = Math.max(group.deepestInItem, inner.endItem());
+    }
+    if (inner.isRow) {
+      rows++;
+      computedRows += inner.isLiteral ? 0 : 1;
+    }
+  }
+}
