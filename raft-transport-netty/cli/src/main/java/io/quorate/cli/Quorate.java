@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.cli;
 
+import picocli.CommandLine.Model.CommandSpec;
+import org.jspecify.annotations.Nullable;
+import java.util.Collections;
+import java.util.ArrayList;
 import io.quorate.cli.cluster.DecideCommand;
 import io.quorate.cli.cluster.LockCommand;
 import io.quorate.cli.cluster.MemberCommand;
@@ -91,14 +95,37 @@ public final class Quorate {
     return args.length > 0 && args[0].equals(name);
   }
 
-  static CommandLine commandLine() {
-    CommandLine all = new CommandLine(new Quorate());
-    if (hasStructures()) {
-      all.addSubcommand(MapCommand.class).addSubcommand(ServerCommand.class);
+  /** Returns a parser for these arguments, or for any arguments if there are none. */
+  static CommandLine commandLine(String... args) {
+    List<Class<?>> optional =
+        hasStructures() ? List.of(MapCommand.class, ServerCommand.class) : List.of();
+    CommandLine all = withNamedCommand(optional, args);
+    if (all == null) {
+      all = new CommandLine(new Quorate());
+      optional.forEach(all::addSubcommand);
     }
     return ArgumentConverters.register(all)
         .setParameterExceptionHandler(Quorate::printWrongUsage)
         .setExecutionExceptionHandler(Quorate::printFailure);
+  }
+
+  /**
+   * Returns a parser with only the command that the arguments name, because picocli inspects each
+   * command by reflection. Returns null if all are needed, as for the help and the completion.
+   */
+  private static @Nullable CommandLine withNamedCommand(List<Class<?>> optional, String[] args) {
+    Command program = Quorate.class.getAnnotation(Command.class);
+    List<Class<?>> commands = new ArrayList<>(optional);
+    Collections.addAll(commands, program.subcommands());
+    commands.remove(GenerateCompletion.class);
+    for (Class<?> command : commands) {
+      if (isCommand(command.getAnnotation(Command.class).name(), args)) {
+        CommandSpec root = CommandSpec.create();
+        root.updateCommandAttributes(program, CommandLine.defaultFactory());
+        return new CommandLine(root.mixinStandardHelpOptions(true)).addSubcommand(command);
+      }
+    }
+    return null;
   }
 
   /** A class path that was written for preview 6 or earlier need not have the structures. */
