@@ -97,8 +97,8 @@ public final class Structures implements AutoCloseable {
 
   Structures(Session session, @Nullable RaftNode<?, ?> node) {
     this.session = session;
-    this.connection =
-        new ConnectionMonitor(session.listeners(), session.keeper().length());
+    this.connection = new ConnectionMonitor(
+        session.listeners(), session.keeper().length(), session.keeper()::inStepWithRenewals);
     this.processLeases = new ProcessLease.Source(session);
     this.node = node;
   }

@@ -53,6 +53,26 @@ class IdleProcessTest {
   }
 
   @ParameterizedTest
+  @ValueSource(longs = {-3000, -800, 0, 750, 1500, 2250, 3000})
+  void aConnectionListenerReadsWithTheRenewalsWheneverItWasAdded(long laterMillis) {
+    Structures structures = start(LEASE);
+    Runnable register = () -> structures.map("m").register("k", "up");
+    Runnable listen = () -> structures.addConnectionListener(state -> {});
+    (laterMillis < 0 ? listen : register).run();
+    process.advance(ofMillis(Math.abs(laterMillis)));
+    (laterMillis < 0 ? register : listen).run();
+    process.advance(LEASE);
+    recordRenewals();
+    List<Long> readAt = new ArrayList<>();
+    process.readFailure = question -> {
+      readAt.add(process.nanos());
+      return null;
+    };
+    process.advance(ofMinutes(1));
+    assertThat(readAt).hasSize(16).isEqualTo(renewedAt);
+  }
+
+  @ParameterizedTest
   @ValueSource(longs = {100, 15_000, 3_600_000})
   void noWallClockDelaysARenewalOrTheNewsOfALoss(long leaseMillis) throws Exception {
     for (int seed = 0; seed < 20; seed++) {

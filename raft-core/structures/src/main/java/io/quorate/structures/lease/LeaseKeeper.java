@@ -63,6 +63,8 @@ public final class LeaseKeeper {
   /** Local time before which no renewal is sent, because one is in flight. */
   private long nextRenewalAt;
 
+  private volatile @Nullable Long renewedAt;
+
   public LeaseKeeper(
       Group group, Scheduler scheduler, Duration length, long owner, ClaimRemover remover) {
     this.group = group;
@@ -78,6 +80,21 @@ public final class LeaseKeeper {
 
   public Duration length() {
     return length;
+  }
+
+  /**
+   * Returns the last time up to this one that is a whole number of periods away from the timer's
+   * last renewal. A request with the period of the renewals that counts from there shares their
+   * packets. Any other period leaves the time as it is.
+   */
+  public long inStepWithRenewals(long time, long periodNanos) {
+    Long renewal = renewedAt;
+    if (renewal == null || periodNanos != renewAfterNanos) {
+      return time;
+    }
+    // A time just before a renewal belongs to the same tick.
+    long slack = tickNanos / 2;
+    return time - Math.max(0, Math.floorMod(time - renewal + slack, periodNanos) - slack);
   }
 
   /** Begins a lease whose request is about to be sent. */
@@ -274,8 +291,10 @@ public final class LeaseKeeper {
       }
     }
     for (List<Lease> batch : Bounds.batches(takeRenewals())) {
-      CompletableFuture<?> unused =
-          Failures.attempt(() -> renew(batch)).whenComplete((done, failure) -> allowRenewal());
+      long sentAt = scheduler.nanos();
+      CompletableFuture<?> unused = Failures.attempt(() -> renew(batch))
+          .whenComplete((done, failure) -> allowRenewal())
+          .thenRun(() -> renewedAt = sentAt);
     }
   }
 

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongBinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * for use by any thread.
  *
  * <p>A read confirms the time at which it was <i>sent</i>. The next one follows at the last tick
- * within a period, and the process is disconnected after two periods.
+ * within a period, or earlier to join the renewals of the leases. The process is disconnected after
+ * two periods.
  */
 public final class ConnectionMonitor {
   private static final SafeLogger LOG = SafeLogger.of(ConnectionMonitor.class);
@@ -41,6 +43,7 @@ public final class ConnectionMonitor {
   private final Scope scope;
   private final Scheduler scheduler;
   private final long periodNanos;
+  private final LongBinaryOperator inStep;
   private final Set<Listener> listeners = new LinkedHashSet<>();
 
   /** The present state, or null until the first read has had its time. */
@@ -54,7 +57,14 @@ public final class ConnectionMonitor {
   /** The last read. Only the timer uses this field. */
   private CompletableFuture<?> read = CompletableFuture.completedFuture(null);
 
-  public ConnectionMonitor(ListenerContext context, Duration lease) {
+  /**
+   * Creates a monitor without listeners.
+   *
+   * @param inStep takes the time of a read and the period, and returns the time from which that
+   *     period counts
+   */
+  public ConnectionMonitor(ListenerContext context, Duration lease, LongBinaryOperator inStep) {
+    this.inStep = inStep;
     this.context = context;
     this.scope = context.scope();
     this.scheduler = scope.scheduler();
@@ -83,10 +93,14 @@ public final class ConnectionMonitor {
     // A stopped node never returns, and the timer's thread must be able to end.
     isTicking = !listeners.isEmpty() && !(hasNodeStopped && state == ConnectionState.DISCONNECTED);
     long now = scheduler.nanos();
-    nextTickAt = scheduler.tickBy(confirmedAt + periodNanos, periodNanos / TICKS_IN_PERIOD);
+    nextTickAt = scheduler.tickBy(readBy(), periodNanos / TICKS_IN_PERIOD);
     long untilReport = confirmedAt + 2 * periodNanos - now;
     long delay = Math.min(nextTickAt - now, untilReport > 0 ? untilReport : Long.MAX_VALUE);
     return isTicking ? delay : Ticker.STOP;
+  }
+
+  private long readBy() {
+    return inStep.applyAsLong(confirmedAt, periodNanos) + periodNanos;
   }
 
   private void tick() {
@@ -96,7 +110,7 @@ public final class ConnectionMonitor {
       if (age >= 2 * periodNanos) {
         publish(ConnectionState.DISCONNECTED);
       }
-      isReadDue = nextTickAt - confirmedAt > periodNanos;
+      isReadDue = nextTickAt - readBy() > 0;
     }
     if (isReadDue && read.isDone()) {
       long sentAt = scheduler.nanos();
