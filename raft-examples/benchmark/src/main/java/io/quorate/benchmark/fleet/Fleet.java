@@ -83,9 +83,7 @@ final class Fleet implements AutoCloseable {
   void startInstances(int count) throws IOException {
     Registry shipped = registry;
     // Real clients have their own machines, so these leave the cores to the servers' compilers.
-    // With TLS, Netty encrypts each client's key in memory, which would take minutes for a fleet.
-    List<String> options = List.of(
-        "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Dkeystore.pkcs12.keyPbeIterationCount=1");
+    List<String> options = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
     while (clients.size() * INSTANCES_IN_PROCESS < count) {
       workspace.start(
           () -> clients.add(launch("a process of clients", options, () -> new Instances(shipped))));

@@ -16,6 +16,8 @@ import io.quorate.transport.netty.tls.TrustSettings.Purpose;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.KeyStoreException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -27,6 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
@@ -113,7 +116,7 @@ record TlsContexts(
 
   private void tryHandshake(
       TlsFiles files, Identity own, List<X509Certificate> chain, boolean isServer)
-      throws IOException {
+      throws GeneralSecurityException, IOException {
     try {
       if (isServer) {
         TrialHandshake.run(accepting, connecting);
@@ -152,11 +155,22 @@ record TlsContexts(
 
   private static SslContext accepting(
       TlsFiles files, Identity own, List<X509Certificate> chain, X509TrustManager trust)
-      throws IOException {
-    return build(
-        SslContextBuilder.forServer(own.key(), chain).clientAuth(ClientAuth.REQUIRE),
-        trust,
-        provider(files));
+      throws GeneralSecurityException, IOException {
+    SslContextBuilder builder = files.usesOpenSsl()
+        ? SslContextBuilder.forServer(own.key(), chain)
+        : SslContextBuilder.forServer(keyManagers(own, chain));
+    return build(builder.clientAuth(ClientAuth.REQUIRE), trust, provider(files));
+  }
+
+  /** Netty ignores {@link #keyStoreType} for a server with the JDK's TLS. */
+  private static KeyManagerFactory keyManagers(Identity own, List<X509Certificate> chain)
+      throws GeneralSecurityException, IOException {
+    KeyStore store = KeyStore.getInstance(keyStoreType());
+    store.load(null, null);
+    store.setKeyEntry("key", own.key(), new char[0], chain.toArray(X509Certificate[]::new));
+    KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+    keys.init(store, new char[0]);
+    return keys;
   }
 
   private static SslContext connecting(
@@ -192,10 +206,24 @@ record TlsContexts(
     return builder
         .sslProvider(provider)
         .protocols("TLSv1.3")
+        .keyStoreType(keyStoreType())
         .trustManager(trust)
         // Resuming an old session would skip the check whether the certificate has expired.
         .sessionTimeout(1)
         .build();
+  }
+
+  /**
+   * Returns the type of the key's store in memory. It has no password, so PBKDF2 in PKCS #12 would
+   * protect nothing. A JVM with another default or without JKS, as for FIPS, keeps its default.
+   */
+  private static String keyStoreType() {
+    String usual = KeyStore.getDefaultType();
+    try {
+      return usual.equalsIgnoreCase("PKCS12") ? KeyStore.getInstance("JKS").getType() : usual;
+    } catch (KeyStoreException e) {
+      return usual;
+    }
   }
 
   /** Checks the chain below the first trusted authority, as the other end will. */
