@@ -178,7 +178,7 @@ public final class NettyTransportBuilder {
 
   /**
    * Sets the longest time for opening a connection. The handshake may then take the same time
-   * again. The default is 2 s.
+   * again, or up to five times as much if it waits for the TLS threads. The default is 2 s.
    */
   public NettyTransportBuilder handshakeTimeout(Duration timeout) {
     settings.handshakeTimeout = NetworkSettings.positive("handshakeTimeout", timeout);

@@ -61,7 +61,7 @@ class ArchitectureTest {
         "settings",
         "threads",
         "tls");
-    allow("link", "handshake", "codec", "connection", "settings");
+    allow("link", "handshake", "codec", "connection", "settings", "threads");
     allow("overview", "settings", "threads");
     allow("route", "link", "settings", "threads");
     allow(

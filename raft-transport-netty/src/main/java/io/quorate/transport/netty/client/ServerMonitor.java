@@ -35,6 +35,9 @@ final class ServerMonitor {
   /** Pause between the rounds for a server that completes other requests, and may be overloaded. */
   private static final long BUSY_ROUND_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
+  /** Number of rounds without an answer of the judge after which a further server is dialed. */
+  private static final int ROUNDS_OF_JUDGE = 5;
+
   /** Number of rounds with evidence after which the client leaves a server that does not lead. */
   private static final int ROUNDS = 3;
 
@@ -63,6 +66,11 @@ final class ServerMonitor {
   private final Set<NodeAddress> asked = new HashSet<>();
 
   private int turn;
+
+  /** The only other server that is dialed, while it answers, is ready and has a leader. */
+  private @Nullable NodeAddress judge;
+
+  private int roundsOfJudge;
 
   /** Number of servers left in a row. On a slow network, all of them seem silent. */
   private int left;
@@ -141,12 +149,27 @@ final class ServerMonitor {
 
   private void askAnother(NodeAddress server, Suspect suspect, long now) {
     List<NodeAddress> all = servers.all();
+    boolean needsJudge = judge == null
+        || judge.equals(server)
+        || !all.contains(judge)
+        || (asked.contains(judge) && ++roundsOfJudge >= ROUNDS_OF_JUDGE);
     for (int i = 0; i < all.size(); i++) {
       turn = (turn + 1) % all.size();
       NodeAddress other = all.get(turn);
-      if (asked.add(other)) {
+      boolean isJudge = needsJudge || other.equals(judge);
+      if ((isJudge || servers.link(other).isConnected()) && asked.add(other)) {
+        if (isJudge) {
+          judge = other;
+          roundsOfJudge = 0;
+        }
         sender.probeHealth(other, now, report -> {
           asked.remove(other);
+          if (other.equals(judge)
+              && (report == null
+                  || report.status().leader() == null
+                  || !report.health().ready())) {
+            judge = null;
+          }
           if (report != null && suspect.equals(suspects.get(server))) {
             judge(server, suspect, other, report);
           }

@@ -123,6 +123,11 @@ final class AddressSearch {
     }
 
     @Override
+    public Dialer.@Nullable Attempt heirOfSlow(Connection connection) {
+      return attempt.heirOfSlow(connection);
+    }
+
+    @Override
     public void established(Connection connection) {
       attempt.established(connection);
     }

@@ -9,6 +9,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoop;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.Future;
+import io.quorate.text.LegacyPhrases;
 import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.connection.Connection;
@@ -81,6 +82,14 @@ public final class Dialer {
 
     /** Returns the IP address at which the wanted server has last answered, or null. */
     default @Nullable InetAddress lastHost() {
+      return null;
+    }
+
+    /**
+     * Returns the receiver of the outcome of a handshake that has passed its limit, or null to end
+     * it. In both cases, the handshake has failed for this attempt.
+     */
+    default @Nullable Attempt heirOfSlow(Connection connection) {
       return null;
     }
 
@@ -182,7 +191,7 @@ public final class Dialer {
   /** An attempt at one IP address. Confined to the event loop. */
   private final class Call {
     private final CallingEnd caller;
-    private final Attempt attempt;
+    private Attempt attempt;
     private final TlsLayer tls;
     private final Runnable onConnected;
     private @Nullable Line first;
@@ -310,6 +319,17 @@ public final class Dialer {
     @Override
     public void refused(Refusal refusal) {
       call.attempt.refused(refusal);
+    }
+
+    @Override
+    public boolean keepsSlow(Connection slow) {
+      Attempt former = call.attempt;
+      Attempt heir = maySpeakPlain() ? null : former.heirOfSlow(slow);
+      if (heir != null) {
+        call.attempt = heir;
+        former.failed(DialFailure.of(LegacyPhrases.NO_HANDSHAKE));
+      }
+      return heir != null;
     }
 
     /**

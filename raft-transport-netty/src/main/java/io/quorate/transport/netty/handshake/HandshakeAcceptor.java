@@ -28,6 +28,7 @@ import io.quorate.transport.netty.proto.Refusal;
 import io.quorate.transport.netty.proto.Welcome;
 import io.quorate.transport.netty.settings.AddressChecks;
 import io.quorate.transport.netty.tls.PeerCertificate;
+import io.quorate.transport.netty.tls.TlsLayer;
 import java.time.Duration;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,8 @@ public final class HandshakeAcceptor extends HandshakeHandler {
 
   /** The server that must prove that it belongs to the cluster, or null before its Hello. */
   private @Nullable Candidate candidate;
+
+  private int ownTicks;
 
   /** The owner of the connections after their handshakes. */
   public interface Reception {
@@ -85,6 +88,13 @@ public final class HandshakeAcceptor extends HandshakeHandler {
     this.reception = reception;
     this.lanes = lanes;
     this.remote = connection.remoteHost();
+  }
+
+  /** Does not count the time in which the other end waits for the TLS threads of this one. */
+  @Override
+  boolean isOverdue(int ticksLate) {
+    ownTicks += TlsLayer.isQueued(connection()) ? 1 : 0;
+    return ticksLate >= ownTicks;
   }
 
   @Override

@@ -36,6 +36,9 @@ final class HandshakeDialer extends HandshakeHandler {
 
     /** Notes that one end has refused the other. The connection is about to be closed. */
     void refused(Refusal refusal);
+
+    /** Notes that the limit has passed, and returns whether the handshake may go on. */
+    boolean keepsSlow(Connection connection);
   }
 
   HandshakeDialer(
@@ -54,6 +57,11 @@ final class HandshakeDialer extends HandshakeHandler {
       hello = hello.toBuilder().setNodeId(Handshake.OPERATOR).build();
     }
     connection().writeAndFlush(FrameType.HELLO, hello);
+  }
+
+  @Override
+  boolean isOverdue(int ticksLate) {
+    return ticksLate == 0 && !outcome.keepsSlow(connection());
   }
 
   @Override

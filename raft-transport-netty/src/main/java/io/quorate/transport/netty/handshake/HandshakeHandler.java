@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 abstract class HandshakeHandler extends FrameHandler {
   private static final int TICKS = 4;
 
+  /** End of a handshake whose limit is extended. */
+  private static final int MAX_TICKS = 5 * TICKS;
+
   private final Duration limit;
   private @Nullable Future<?> timeout;
   private int ticks;
@@ -35,9 +38,14 @@ abstract class HandshakeHandler extends FrameHandler {
   }
 
   private void tick() {
-    if (++ticks == TICKS) {
+    if (++ticks == MAX_TICKS || isOverdue(ticks - TICKS)) {
       connection().close(LegacyPhrases.NO_HANDSHAKE);
     }
+  }
+
+  /** Is called at each tick, with the number of ticks since the limit, which begins below 0. */
+  boolean isOverdue(int ticksLate) {
+    return ticksLate >= 0;
   }
 
   /** Sends a refusal to the other end, and closes the connection. */

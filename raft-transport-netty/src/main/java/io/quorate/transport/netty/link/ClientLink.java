@@ -66,6 +66,11 @@ public final class ClientLink {
   /** The attempt that is under way or has opened the connection. Other ones are ignored. */
   private @Nullable Dialing dialing;
 
+  /** A handshake that goes on beside later attempts, because its server may only be busy. */
+  private @Nullable Connection slow;
+
+  private final RedialBackoff backoff = new RedialBackoff();
+
   private boolean closed;
   private boolean isFlushing;
 
@@ -119,7 +124,7 @@ public final class ClientLink {
   }
 
   private void connect() {
-    if (dialing == null) {
+    if (dialing == null && backoff.isOver(System.nanoTime())) {
       Dialing begun = new Dialing();
       dialing = begun;
       begun.deadline = dialer.dial(address, caller, begun);
@@ -223,6 +228,10 @@ public final class ClientLink {
   public void flush() {
     Connection open = connection;
     leaveIfAnswered();
+    if (dialing == null) {
+      // The link pauses, and another server may take the requests meanwhile.
+      requests.remove(request -> true).forEach(request -> request.fail(backoff.reason()));
+    }
     if (open == null || isFlushing || isLeaving) {
       return; // A write calls this method again if it changes the writability.
     }
@@ -248,6 +257,7 @@ public final class ClientLink {
       loop.execute(() -> {
         closed = true;
         requests.close("the client is closed");
+        dropSlow(null);
         if (connection != null) {
           connection.close("closed");
         }
@@ -318,7 +328,16 @@ public final class ClientLink {
     }
   }
 
+  private void dropSlow(@Nullable Connection winner) {
+    if (slow != null && !slow.equals(winner)) {
+      slow.close("it is not needed");
+    }
+    slow = null;
+  }
+
   private final class Dialing implements Dialer.Attempt {
+    private final long beganAt = System.nanoTime();
+    private boolean wasRefused;
     private int finalRefusals;
     private @Nullable DialDeadline deadline;
 
@@ -347,15 +366,29 @@ public final class ClientLink {
     public void refused(Refusal refusal) {
       if (FINAL_REASONS.contains(RefusalFrames.reasonOf(refusal))) {
         finalRefusals++;
+      } else {
+        wasRefused = true;
       }
     }
 
     @Override
+    public @Nullable Dialing heirOfSlow(Connection handshake) {
+      if (closed || dialing != this || (slow != null && !slow.isClosed())) {
+        return null;
+      }
+      slow = handshake;
+      return new Dialing();
+    }
+
+    @Override
     public void established(Connection established) {
-      if (closed || dialing != this) {
+      if (closed || (dialing != this && !established.equals(slow))) {
         established.close("closed");
         return;
       }
+      dialing = this;
+      dropSlow(established);
+      backoff.reset();
       connection = established;
       connectedAt = System.nanoTime();
       hostListener = null;
@@ -387,6 +420,9 @@ public final class ClientLink {
       String message = why.describe(address)
           + hosts.describe(address)
           + (hasHungUp && !why.isRejection() ? explainHangUp() : "");
+      if (!isOperator && !isFinal && why.cause() != DialFailure.Cause.TIMEOUT) {
+        backoff.onFailure(message, wasRefused, beganAt, System.nanoTime());
+      }
       requests
           .remove(request -> true)
           .forEach(

@@ -4,7 +4,7 @@
  * nothing of their content.
  *
  * <p>Confined to the client's network thread. May use {@code handshake}, {@code codec},
- * {@code connection} and {@code settings}.
+ * {@code connection}, {@code settings} and {@code threads}.
  */
 @NullMarked
 package io.quorate.transport.netty.link;

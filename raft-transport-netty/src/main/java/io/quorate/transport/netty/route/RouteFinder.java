@@ -90,8 +90,11 @@ public final class RouteFinder {
     return detours.hasNames() && !first.equals(answered);
   }
 
-  /** Looks for other servers, because one has not helped. */
+  /** Looks for other servers after one has not helped, unless the calls have a promising one. */
   public void onFailure(long now) {
+    if (contacts.isUp(servers.current()) && !servers.isAvoided(servers.current(), now)) {
+      return;
+    }
     for (NodeAddress address : servers.all()) {
       if (!contacts.isUp(address)) {
         visit(address, now);

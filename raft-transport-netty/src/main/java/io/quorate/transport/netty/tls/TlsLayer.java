@@ -7,6 +7,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.ssl.OptionalSslHandler;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.AttributeKey;
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.connection.Connection;
@@ -27,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 public final class TlsLayer {
   /** Layer that does not change connections. */
   public static final TlsLayer NONE = new TlsLayer(null, false, Runnable::run);
+
+  private static final AttributeKey<Boolean> QUEUED =
+      AttributeKey.valueOf(TlsLayer.class, "queued");
 
   private final @Nullable TlsCertificates certificates;
   private final boolean allowsPlain;
@@ -141,6 +145,11 @@ public final class TlsLayer {
     }
   }
 
+  /** Returns whether a step of the TLS handshake waits for a thread of this end. */
+  public static boolean isQueued(Connection connection) {
+    return Boolean.TRUE.equals(connection.channel().attr(QUEUED).get());
+  }
+
   /** A connection keeps the authorities with which it began, also if the files change. */
   private static TlsContexts contextsFor(Connection connection, TlsCertificates certificates) {
     TlsContexts contexts = certificates.current();
@@ -153,8 +162,14 @@ public final class TlsLayer {
   }
 
   private SslHandler handler(SslContext context, Channel channel) {
-    SslHandler handler = context.newHandler(
-        channel.alloc(), handshakes.forConnection(channel::isOpen, context.isClient()));
+    Executor steps = handshakes.forConnection(channel::isOpen, context.isClient());
+    SslHandler handler = context.newHandler(channel.alloc(), step -> {
+      channel.attr(QUEUED).set(true);
+      steps.execute(() -> {
+        channel.attr(QUEUED).set(false);
+        step.run();
+      });
+    });
     // The timeout of the whole handshake also covers the part of TLS.
     handler.setHandshakeTimeoutMillis(0);
     return handler;

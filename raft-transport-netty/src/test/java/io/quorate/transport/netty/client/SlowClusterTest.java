@@ -73,7 +73,10 @@ class SlowClusterTest {
       NodeAddress other = servers.addresses().get(1);
       servers.a.mode = Mode.SLOW;
       var late = client.propose("x");
-      Await.until(() -> !servers.a.held.isEmpty() && servers.b.statusRequests.get() > 0);
+      Await.until(() -> !servers.a.held.isEmpty());
+      // A cold handshake causes rounds too, and one of their questions may be on its way.
+      int earlier = servers.b.statusRequests.get() + 1;
+      Await.until(() -> servers.b.statusRequests.get() > earlier);
       // After this round, no further one is due in real time.
       client.sweepAfter(pause);
       Await.until(() -> client.ask(known -> known.link(other).isIdle()));

@@ -108,6 +108,11 @@ class HandshakeFuzzTest {
   private static FrameHandler dialer(Connection connection, CallingEnd caller) {
     return new HandshakeDialer(connection, caller, LOCAL.settings(), new HandshakeDialer.Outcome() {
       @Override
+      public boolean keepsSlow(Connection slow) {
+        return false;
+      }
+
+      @Override
       public void welcomed(Connection welcomed) {}
 
       @Override
