@@ -89,7 +89,7 @@
               <goal>test</goal>
             </goals>
             <configuration>
-              <test>BundledNoticesIT,PackagedServerIT</test>
+              <test>BundledNoticesIT,PackagedServerIT,ScriptIT</test>
             </configuration>
           </execution>
         </executions>

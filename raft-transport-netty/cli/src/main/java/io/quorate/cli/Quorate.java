@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.cli;
 
-import picocli.CommandLine.Model.CommandSpec;
-import org.jspecify.annotations.Nullable;
-import java.util.Collections;
-import java.util.ArrayList;
 import io.quorate.cli.cluster.DecideCommand;
 import io.quorate.cli.cluster.LockCommand;
 import io.quorate.cli.cluster.MemberCommand;
@@ -26,11 +22,15 @@ import io.quorate.cli.recovery.BackupCommand;
 import io.quorate.cli.recovery.ForceConfigurationCommand;
 import io.quorate.cli.recovery.RestoreCommand;
 import io.quorate.cli.server.ServerCommand;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Properties;
+import org.jspecify.annotations.Nullable;
 import picocli.AutoComplete.GenerateCompletion;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
