@@ -464,6 +464,25 @@ class WaitCheckTest {
   }
 
   @Test
+  @DisplayName("slow commits do not add up while this server's own disk is slow")
+  void unevenDisk() {
+    hasCallers = false;
+    follow(B);
+    for (int i = 0; i < 5; i++) {
+      hear(3);
+      serveThenStall(1);
+    }
+    EntryId last = server.core.status().last();
+    server.receiveAppend(B, 1, last, commit, entry(last.index() + 1, 1));
+    server.flush();
+    server.pass(T);
+    server.settle();
+    server.step(new Input.RequestsWaiting(0, true, 0, leaderAnswers, null));
+
+    assertThat(questionAfter(3)).isEqualTo(Signal.WAITING);
+  }
+
+  @Test
   @DisplayName("a heartbeat of the leader's server shows that no large entry is in the way")
   void serverHeartbeat() {
     follow(B);

@@ -102,6 +102,8 @@ public final class WaitVerdict {
     congestion = wait < limits.prompt()
         ? Math.max(0, congestion - elapsed / DECAY)
         : Math.min(limits.timeout(), congestion + Math.min(elapsed, limits.prompt()));
+    // After a few quick writes of its uneven disk, a server must not blame the leader for the rest.
+    congestion = meter.isSlowItself() ? 0 : congestion;
     // Load shedding can keep all timeouts away from the servers.
     boolean callersSuffer = meter.areRequestsFailing() || meter.ofRequests() >= limits.late();
     if (congestion >= limits.late() && wait >= limits.slow() && callersSuffer) {

@@ -9,8 +9,14 @@ import java.util.concurrent.TimeUnit;
  *
  * @param amount strength of the fault, in the unit of its kind
  * @param direction the links of the target that a fault of the network concerns
+ * @param isUneven whether a write takes from a tenth of the amount to all of it, as on a throttled
+ *     volume. Otherwise writes differ by only 10 %.
  */
-record GrayFault(Kind kind, long amount, Target target, Direction direction) {
+record GrayFault(Kind kind, long amount, Target target, Direction direction, boolean isUneven) {
+  GrayFault(Kind kind, long amount, Target target, Direction direction) {
+    this(kind, amount, target, direction, false);
+  }
+
   enum Kind {
     SLOW_DISK("ms for a write"),
     HUNG_DISK(""),
@@ -59,6 +65,10 @@ record GrayFault(Kind kind, long amount, Target target, Direction direction) {
     return TimeUnit.MILLISECONDS.toNanos(amount);
   }
 
+  GrayFault uneven(long longestWrite) {
+    return new GrayFault(kind, longestWrite, target, direction, true);
+  }
+
   boolean isShared() {
     return target == Target.ALL;
   }
@@ -70,6 +80,7 @@ record GrayFault(Kind kind, long amount, Target target, Direction direction) {
 
   @Override
   public String toString() {
-    return name() + (kind.unit.isEmpty() ? "" : " (" + amount + " " + kind.unit + ")");
+    String strength = (isUneven ? "unevenly up to " : "") + amount + " " + kind.unit;
+    return name() + (kind.unit.isEmpty() ? "" : " (" + strength + ")");
   }
 }

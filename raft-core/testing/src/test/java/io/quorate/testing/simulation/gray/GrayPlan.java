@@ -22,6 +22,8 @@ import java.util.stream.Stream;
 record GrayPlan(
     long seed, GrayFault fault, Shape shape, Load load, Calls calls, int seconds, int episodes)
     implements Trial {
+  private static final int UNEVEN_SECONDS = 900;
+
   /**
    * The size of a cluster. With one group, each server is only there for its node.
    *
@@ -89,7 +91,28 @@ record GrayPlan(
     Calls calls = Calls.draw(random);
     // A client with a longer timeout would not wait for it, but send a second attempt.
     boolean roams = calls.timeout.toSeconds() < 3 && random.nextInt(4) == 0;
-    return plan.with(roams ? Routing.ROAMING : plan.load.routing, calls);
+    GrayPlan called = plan.with(roams ? Routing.ROAMING : plan.load.routing, calls);
+    return plan.fault.kind() == Kind.SLOW_DISK && random.nextBoolean()
+        ? called.withUnevenDisks(random)
+        : called;
+  }
+
+  /**
+   * Uneven disks that all servers share mislead a follower only if the writes are near its limits,
+   * if its callers suffer, and after some lucky writes in a row. So such a run is long.
+   */
+  private GrayPlan withUnevenDisks(SplittableRandom random) {
+    if (!fault.isShared()) {
+      return new GrayPlan(
+          seed, fault.uneven(fault.amount()), shape, load, calls, seconds, episodes);
+    }
+    int millis = between(random, 1_500, 2_500);
+    Calls impatient = new Calls(Duration.ofMillis(between(random, 1_000, 3_000)), calls.isRemote);
+    // The servers take no snapshots, so a long run needs few and small commands.
+    Load light = new Load(
+        load.routing, Math.min(load.perSecond, 10), load.readPercent, 100, load.busyGroups);
+    int longer = Math.max(seconds, UNEVEN_SECONDS / shape.groups);
+    return new GrayPlan(seed, fault.uneven(millis), shape, light, impatient, longer, 1);
   }
 
   GrayPlan with(Routing routing, Calls other) {

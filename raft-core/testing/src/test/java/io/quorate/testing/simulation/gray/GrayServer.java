@@ -162,7 +162,8 @@ final class GrayServer implements AutoCloseable {
     long nanos = fault.nanos();
     switch (fault.kind()) {
       case SLOW_DISK -> {
-        writer.slow(() -> about(nanos), until);
+        writer.slow(
+            () -> fault.isUneven() ? random.nextLong(nanos / 10, nanos) : about(nanos), until);
         workers.slow("log-reader", nanos);
       }
       case HUNG_DISK -> {

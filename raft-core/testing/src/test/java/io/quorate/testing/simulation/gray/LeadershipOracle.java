@@ -9,7 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** If all servers are slow, the leadership may move once to each voter, and then stays. */
+/**
+ * If all servers are slow, the leadership may move once to each voter, and then stays. Each term
+ * counts as a move, because a leader that wins again has interrupted the service too.
+ */
 final class LeadershipOracle {
   private LeadershipOracle() {}
 
@@ -26,12 +29,13 @@ final class LeadershipOracle {
 
   private static Verdict leaderStays(Episode episode, int group) {
     List<NodeId> leaders = new ArrayList<>();
+    long term = 0;
     for (Probe probe : episode.probes()) {
-      NodeId leader = probe.leader(group).map(RaftStatus::self).orElse(null);
-      if (leader != null
-          && (leaders.isEmpty() || !leader.equals(leaders.get(leaders.size() - 1)))) {
-        boolean hasMovedHere = leaders.lastIndexOf(leader) > 0;
-        leaders.add(leader);
+      RaftStatus leader = probe.leader(group).orElse(null);
+      if (leader != null && leader.term() != term) {
+        term = leader.term();
+        boolean hasMovedHere = leaders.lastIndexOf(leader.self()) > 0;
+        leaders.add(leader.self());
         if (hasMovedHere) {
           return Verdict.failed(probe.at(), "group " + group + " has had the leaders " + leaders);
         }
