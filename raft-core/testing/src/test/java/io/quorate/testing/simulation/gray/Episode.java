@@ -2,6 +2,7 @@
 package io.quorate.testing.simulation.gray;
 
 import io.quorate.Health;
+import io.quorate.OverloadedException;
 import io.quorate.RaftConfig;
 import io.quorate.RaftStatus;
 import io.quorate.model.Finding;
@@ -41,6 +42,10 @@ record Episode(
   record Request(long at, NodeId server, int group, boolean isRead, CompletableFuture<?> outcome) {
     boolean hasSucceeded() {
       return outcome.isDone() && !outcome.isCompletedExceptionally();
+    }
+
+    boolean isRefused() {
+      return outcome.handle((result, e) -> e instanceof OverloadedException).getNow(false);
     }
   }
 

@@ -7,8 +7,10 @@ import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
 import io.quorate.testing.simulation.gray.Episode.Probe;
 import io.quorate.testing.simulation.gray.Episode.Report;
+import io.quorate.testing.simulation.gray.Episode.Request;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -72,8 +74,11 @@ final class FindingOracles {
     for (Probe probe : episode.probes()) {
       long from = probe.at() - episode.plan().calls().timeout().toNanos() - HALF_A_MINUTE;
       for (NodeId server : probe.reports().keySet()) {
-        if (from >= episode.begin() && failsThroughout(episode, server, from)) {
-          if (probe.findings().findAny().isEmpty() && hadBacklog(episode, probe)) {
+        Predicate<Request> isOwn = request -> request.server().equals(server);
+        if (from >= episode.begin() && failsThroughout(episode, isOwn, from)) {
+          if (probe.findings().findAny().isEmpty()
+              && hadBacklog(episode, probe)
+              && !failsThroughout(episode, isOwn.and(request -> !request.isRefused()), from)) {
             verdict = verdict.and(Verdict.excused(
                 "the failures are refusals, for a backlog that was reported lately"));
             continue;
@@ -96,10 +101,10 @@ final class FindingOracles {
         .anyMatch(finding -> finding.kind().equals("backlog"));
   }
 
-  private static boolean failsThroughout(Episode episode, NodeId server, long from) {
+  private static boolean failsThroughout(Episode episode, Predicate<Request> counts, long from) {
     return LongStream.iterate(from, at -> at < from + HALF_A_MINUTE, at -> at + Episode.TIMEOUT)
         .mapToObj(at -> episode.requestsBetween(at, at + Episode.TIMEOUT))
-        .map(some -> Episode.Share.of(some, request -> request.server().equals(server)))
+        .map(some -> Episode.Share.of(some, counts))
         .allMatch(share -> share.all() >= HealthyServerOracles.MIN_REQUESTS
             && share.isBelow(HealthyServerOracles.SERVING_PERCENT));
   }

@@ -198,7 +198,7 @@ record GrayPlan(
     List<Episode> played = GrayRun.play(this, timeline);
     Map<Enum<?>, Verdict> verdicts = new LinkedHashMap<>();
     for (ServiceOracle oracle : ServiceOracle.values()) {
-      verdicts.put(oracle, LesserSlowness.excuse(oracle, oracle.judge(played), played));
+      verdicts.put(oracle, oracle.judge(played));
     }
     return verdicts;
   }

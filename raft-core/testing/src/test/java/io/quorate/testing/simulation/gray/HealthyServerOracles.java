@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** The oracles for the servers beside a sick one. They can always carry the load. */
 final class HealthyServerOracles {
@@ -19,8 +20,17 @@ final class HealthyServerOracles {
 
   private HealthyServerOracles() {}
 
-  /** Judges each period, server and group alone, so that no average hides an outage. */
   static Verdict othersServe(Episode episode) {
+    Verdict ofAll = othersServe(episode, request -> false);
+    if (ofAll.result() != Verdict.Result.FAILED) {
+      return ofAll;
+    }
+    return othersServe(episode, new LesserSlowness(episode)::excuses)
+        .and(Verdict.excused("short timeouts fail while the leader is within its limits"));
+  }
+
+  /** Judges each period, server and group alone, so that no average hides an outage. */
+  private static Verdict othersServe(Episode episode, Predicate<Request> isExcused) {
     Verdict verdict = Verdict.UNCONCERNED;
     for (long at = episode.begin() + Episode.SOON; at < episode.lastJudged(); at += Episode.SOON) {
       Map<String, List<Request>> parts = new TreeMap<>();
@@ -30,7 +40,7 @@ final class HealthyServerOracles {
         }
       }
       for (Map.Entry<String, List<Request>> part : parts.entrySet()) {
-        Share share = Share.of(part.getValue(), episode::isOnHealthy);
+        Share share = Share.of(part.getValue(), isExcused.negate().and(episode::isOnHealthy));
         if (share.all() >= MIN_REQUESTS) {
           verdict = verdict.and(
               share.isBelow(SERVING_PERCENT)

@@ -5,88 +5,101 @@ import io.quorate.RaftStatus;
 import io.quorate.model.NodeId;
 import io.quorate.testing.simulation.gray.Episode.Probe;
 import io.quorate.testing.simulation.gray.Episode.Request;
-import io.quorate.testing.simulation.gray.GrayPlan.Routing;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.Objects;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 
 /**
- * The excuse for a slowness that fails only callers with short timeouts. The thresholds do not
- * depend on the callers, so a control run with the default timeout shows whether the servers must
- * act. {@link ServiceOracle#TIMEOUTS_REPORTED} demands a finding in any case.
+ * Tells whether a slowness is below the limits at which the servers must act, so that it may fail
+ * callers with short timeouts. The limits are those of the manual, and the waits are measured by
+ * the indexes in the probes. {@link ServiceOracle#TIMEOUTS_REPORTED} demands a finding in any case.
  */
-final class LesserSlowness {
-  private LesserSlowness() {}
+record LesserSlowness(Episode episode) {
+  // A step is too slow once it has been slow for 5 s and reaches 2 s. The unit is a probe.
+  private static final int SLOW = 1;
+  private static final int LIMIT = 2;
+  private static final int LASTING = 5;
 
-  static Verdict excuse(ServiceOracle oracle, Verdict verdict, List<Episode> played) {
-    GrayPlan plan = played.get(0).plan();
-    if (verdict.result() != Verdict.Result.FAILED
-        || plan.calls().timeout().toNanos() >= Episode.TIMEOUT) {
-      return verdict;
+  /** Number of probes within which the slow ones count together, and the servers must then act. */
+  private static final int WINDOW = (int) (Episode.TIMEOUT / Episode.PROBE_INTERVAL);
+
+  /** Returns whether the request has met a sick leader that may stay. */
+  boolean excuses(Request request) {
+    if (!hasShortTimeouts()) {
+      return false;
     }
-    if (oracle == ServiceOracle.OTHERS_SERVE && servesWithSickLeader(control(plan))) {
-      return Verdict.excused("short timeouts fail, and the leader also stays with the default one");
-    }
-    if (oracle == ServiceOracle.OTHERS_SERVE
-        && plan.fault().kind() == GrayFault.Kind.SLOW_MACHINE
-        && played.stream().allMatch(LesserSlowness::servesFromBacklogLimitOn)) {
-      return Verdict.excused("short timeouts fail until the leader's backlog reaches its limit");
-    }
-    if (oracle == ServiceOracle.SICK_NOT_READY && mayStayReady(control(plan))) {
-      return Verdict.excused(
-          "short timeouts fail on a server that may stay ready with the default");
-    }
-    return verdict;
+    Probe probe = episode.probeBefore(request);
+    int group = request.group();
+    return probe
+            .leader(group)
+            .filter(leader -> leader.self().equals(sick()) && backlog(leader) <= Episode.TIMEOUT)
+            .isPresent()
+        && IntStream.rangeClosed(0, number(probe) - WINDOW)
+            .noneMatch(earlier -> commitsTooSlowly(earlier, group));
   }
 
-  /**
-   * Near the capacity of a state machine, chance decides when its backlog reaches the limit, so the
-   * control run can be earlier. The leader must still go, and must not stay above the limit.
-   */
-  private static boolean servesFromBacklogLimitOn(Episode real) {
-    List<Request> judged = real.requests().stream()
-        .filter(request -> !precedesHandOver(real, request))
-        .toList();
-    Episode rest = new Episode(real.plan(), real.sick(), judged, real.probes(), real.recovery());
-    return HealthyServerOracles.othersServe(rest).equals(Verdict.HELD);
+  /** Returns whether the sick server may be ready at this probe, although its callers fail. */
+  boolean excuses(Probe probe) {
+    return hasShortTimeouts()
+        && IntStream.range(0, episode.plan().shape().groups())
+            .noneMatch(group ->
+                hadSlowStep(number(probe) - WINDOW, group) && hadSlowStep(number(probe), group));
   }
 
-  private static boolean precedesHandOver(Episode real, Request request) {
-    Predicate<RaftStatus> isSick = leader -> real.sick().contains(leader.self());
-    Probe last = real.probes().get(real.probes().size() - 1);
-    return last.leader(request.group()).filter(isSick.negate()).isPresent()
-        && real.probeBefore(request)
-            .leader(request.group())
-            .filter(isSick)
-            .filter(leader ->
-                (leader.commitIndex() - leader.lastApplied()) * real.fault().nanos()
-                    <= Episode.TIMEOUT)
-            .isPresent();
+  private boolean hasShortTimeouts() {
+    return episode.fault().kind().isSlowness()
+        && episode.plan().calls().timeout().toNanos() < Episode.TIMEOUT;
   }
 
-  private static List<Episode> control(GrayPlan plan) {
-    Routing routing = plan.load().routing();
-    return GrayRun.play(
-        plan.with(
-            routing == Routing.ROAMING ? Routing.EVERY_SERVER : routing, GrayPlan.Calls.DEFAULT),
-        new Timeline(Timeline.Detail.NOTHING));
+  private long backlog(RaftStatus leader) {
+    return episode.fault().kind() == GrayFault.Kind.SLOW_MACHINE
+        ? (leader.commitIndex() - leader.lastApplied()) * episode.fault().nanos()
+        : 0;
   }
 
-  private static boolean servesWithSickLeader(List<Episode> control) {
-    return ServiceOracle.OTHERS_SERVE.judge(control).result() != Verdict.Result.FAILED
-        && control.stream().anyMatch(LesserSlowness::keepsSickLeader);
+  /** Returns whether a step of the sick server was too slow in the window up to this probe. */
+  private boolean hadSlowStep(int last, int group) {
+    ToLongFunction<Probe> committed = own(group, RaftStatus::commitIndex);
+    ToLongFunction<Probe> committedAnywhere =
+        probe -> probe.statuses(group).mapToLong(RaftStatus::commitIndex).max().orElseThrow();
+    return IntStream.rangeClosed(last - WINDOW + 1, last)
+        .anyMatch(probe -> commitsTooSlowly(probe, group)
+            || isTooSlow(probe, committed, own(group, RaftStatus::lastApplied))
+            || waits(probe, LASTING, committedAnywhere, committed));
   }
 
-  private static boolean mayStayReady(List<Episode> control) {
-    Verdict.Result result = ServiceOracle.SICK_NOT_READY.judge(control).result();
-    return result != Verdict.Result.HELD && result != Verdict.Result.FAILED;
+  private boolean commitsTooSlowly(int probe, int group) {
+    return isTooSlow(probe, own(group, RaftStatus::lastIndex), own(group, RaftStatus::commitIndex));
   }
 
-  private static boolean keepsSickLeader(Episode control) {
-    Probe due = control.dueProbes().get(0);
-    NodeId sick = control.sick().get(0);
-    return IntStream.range(0, control.plan().load().busyGroups())
-        .anyMatch(
-            group -> due.leader(group).filter(one -> one.self().equals(sick)).isPresent());
+  /** Returns whether the step from one index to the other is too slow at this probe. */
+  private boolean isTooSlow(int probe, ToLongFunction<Probe> begun, ToLongFunction<Probe> done) {
+    return waits(probe, LIMIT, begun, done)
+        && IntStream.range(0, WINDOW)
+                .filter(age -> waits(probe - age, SLOW, begun, done))
+                .count()
+            >= LASTING;
+  }
+
+  private int number(Probe probe) {
+    return (int) ((probe.at() - episode.begin()) / Episode.PROBE_INTERVAL);
+  }
+
+  /** Returns whether an entry has waited for at least so many probes. */
+  private boolean waits(
+      int probe, int age, ToLongFunction<Probe> begun, ToLongFunction<Probe> done) {
+    List<Probe> probes = episode.probes();
+    return probe >= age
+        && begun.applyAsLong(probes.get(probe - age)) > done.applyAsLong(probes.get(probe));
+  }
+
+  private ToLongFunction<Probe> own(int group, ToLongFunction<RaftStatus> index) {
+    return probe -> index.applyAsLong(
+        Objects.requireNonNull(probe.reports().get(sick())).groups().get(group));
+  }
+
+  private NodeId sick() {
+    return episode.sick().get(0);
   }
 }

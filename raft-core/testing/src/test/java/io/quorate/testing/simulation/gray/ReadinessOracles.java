@@ -5,6 +5,7 @@ import io.quorate.RaftStatus;
 import io.quorate.testing.simulation.gray.Episode.Probe;
 import io.quorate.testing.simulation.gray.Episode.Request;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -44,7 +45,7 @@ final class ReadinessOracles {
           }
           Matcher cause = KNOWN_CAUSE.matcher(reason);
           verdict = verdict.and(
-              cause.find()
+              cause.find() && isBorneOut(probe, reason)
                   ? Verdict.excused(
                       "not ready for a known cause: " + cause.group().replaceAll(" of n.", ""))
                   : Verdict.failed(
@@ -53,6 +54,21 @@ final class ReadinessOracles {
       }
     }
     return verdict;
+  }
+
+  /** Returns whether the reason names a known cause, and the server's status shows that cause. */
+  private static boolean isBorneOut(Probe probe, String reason) {
+    Predicate<RaftStatus> shows = status -> true;
+    if (reason.contains("waits for a leader")) {
+      shows = status -> status.leader() == null;
+    } else if (reason.contains("the state machine")) {
+      shows = status -> status.lastApplied() < status.commitIndex();
+    }
+    return KNOWN_CAUSE.matcher(reason).find()
+        && probe.reports().values().stream()
+            .filter(report -> report.health().waitsFor().equals(reason))
+            .flatMap(report -> report.groups().stream())
+            .anyMatch(shows);
   }
 
   /** The other servers can serve then, so the promises about a sick and a slow server conflict. */
@@ -102,14 +118,13 @@ final class ReadinessOracles {
     long since = episode.begin();
     for (Probe probe : episode.probes()) {
       List<String> reasons = probe.reasons();
-      if (reasons.size() < probe.reports().size()
-          || reasons.stream().allMatch(KNOWN_CAUSE.asPredicate())) {
+      Predicate<String> isKnown = reason -> isBorneOut(probe, reason);
+      if (reasons.size() < probe.reports().size() || reasons.stream().allMatch(isKnown)) {
         since = probe.at();
       }
       if (reasons.size() == probe.reports().size()) {
         verdict = verdict.and(
-            reasons.stream().anyMatch(KNOWN_CAUSE.asPredicate())
-                    && probe.at() - since < Episode.TIMEOUT
+            reasons.stream().anyMatch(isKnown) && probe.at() - since < Episode.TIMEOUT
                 ? Verdict.excused(
                     "no server is ready at some probe, for a known cause such as an election")
                 : Verdict.failed(probe.at(), "no server is ready: " + reasons));

@@ -86,6 +86,8 @@ record SickServerOracle(Episode episode, NodeId sick, List<Request> own) {
       return Verdict.excused("the sick server only reports, while heartbeats delay all answers");
     } else if (reports(probe, "degraded") && hasDrained(probe)) {
       return Verdict.excused("the sick server only reports short timeouts on a drained link");
+    } else if (new LesserSlowness(episode).excuses(probe)) {
+      return Verdict.excused("short timeouts fail on a server whose steps are within their limits");
     }
     return Verdict.failed(probe.at(), sick + " has been ready for 20 s, and cannot serve");
   }
