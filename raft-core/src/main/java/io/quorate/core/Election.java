@@ -106,19 +106,23 @@ final class Election {
     }
     boolean isBeingRemoved =
         !state.configuration().isMember(state.self) && !state.isConfigurationCommitted();
+    if (!isBeingRemoved) {
+      state.hastenTurn();
+    }
     if (state.contact.isPromised(state.now) || isBeingRemoved) {
       // With leases, this server has promised not to elect another leader for a while (P22). A
-      // leader that removes this server still tells it the commit. But a timer that quiescence has
-      // stopped must run again.
-      if (state.electionDeadline == Long.MAX_VALUE) {
-        state.restartElectionTimer();
-      }
+      // leader that removes this server still tells it the commit.
       return;
     }
     gone = leader;
     state.contact.forget();
     state.become(new Follower(null));
-    state.hastenElection();
+    // Another candidate that has this server's vote tries again by itself if it loses.
+    NodeId vote = state.votedFor;
+    boolean awaitsWinner = vote != null && !vote.equals(state.self) && !vote.equals(leader);
+    if (!state.isFirstAttempt() && !awaitsWinner) {
+      state.hastenElection();
+    }
   }
 
   /** Starts an election because the leader transfers its leadership to this server (§3.10). */
@@ -273,7 +277,9 @@ final class Election {
     } else if (response.term() > state.currentTerm) {
       state.enterTerm(response.term());
       state.become(new Follower(null));
-    } else if (state.role instanceof PreCandidate preCandidate) {
+    } else if (state.role instanceof PreCandidate preCandidate
+        // In the first attempt, the voter may only notice the loss later, and is asked again.
+        && !state.isFirstAttempt()) {
       preCandidate.tally().count(response.from(), false);
       onPreVoteCounted(preCandidate);
     }

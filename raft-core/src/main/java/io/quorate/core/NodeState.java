@@ -65,6 +65,16 @@ final class NodeState {
   /** End of the election timeout without its random part. */
   private long earliestElection;
 
+  /** Turns after the last leader. They count only if this server has heard it in this term. */
+  Succession succession;
+
+  private boolean hasTurns;
+  boolean hasYielded;
+
+  /** Last leader, if its process has ended. Nobody waits for its priority. */
+  @Nullable
+  NodeId ended;
+
   NewestSnapshot snapshot;
 
   /** Time at which the election timer would have started, on a server without that timer. */
@@ -163,6 +173,7 @@ final class NodeState {
     long longestWrite = options.waitsForSlowVotes() ? options.maxWriteStall() : 0;
     this.electionTimeoutExtension =
         new ElectionTimeoutExtension(options.electionTimeout(), longestWrite);
+    this.succession = new Succession(self, 0);
     this.standing = new DigestLocalStatus(this);
     this.clocks = new ClusterClock(self, recovered.hardState().entryTime(), now);
     restartElectionTimer();
@@ -274,6 +285,7 @@ final class NodeState {
   void become(Role next) {
     if (role instanceof Role.Leader leader) {
       leader.leave(this, next);
+      ended = null;
       timeouts = 0;
       electionTimeoutExtension.onLeaderKnown();
       restartElectionTimer();
@@ -309,6 +321,7 @@ final class NodeState {
     }
     currentTerm = term;
     votedFor = null;
+    hasTurns = false;
   }
 
   /** Follows a fork of the log. The term of the fork may be lower than the current one. */
@@ -320,6 +333,7 @@ final class NodeState {
       votedFor = null;
     }
     contact.forget();
+    hasTurns = false;
     timeouts = 0;
     removedAt = 0;
   }
@@ -330,8 +344,12 @@ final class NodeState {
     contact.hear(leader, now, promise());
     timeouts = 0;
     removedAt = 0;
+    ended = null;
     electionTimeoutExtension.onLeaderKnown();
-    restartElectionTimer();
+    succession = new Succession(leader, logId.group().value() + currentTerm);
+    hasTurns = options.electsByTurns() && options.electionTimers();
+    hasYielded = false;
+    awaitTurn();
   }
 
   /**
@@ -367,6 +385,32 @@ final class NodeState {
     earliestElection =
         Math.max(now + options.electionTimeout(), contact.promisedUntil()) + patience;
     electionDeadline = earliestElection + random.nextLong(options.electionTimeout());
+  }
+
+  /** Starts a new election timeout, which ends with this server's turn if it still has one. */
+  void awaitTurn() {
+    restartElectionTimer();
+    if (isFirstAttempt()) {
+      electionDeadline = turn();
+    }
+  }
+
+  /** Begins the turns as soon as this server's promise allows, because the leader is gone. */
+  void hastenTurn() {
+    if (isFirstAttempt() && !hasYielded) {
+      long patience = preferred() * (options.electionTimeout() / 4);
+      earliestElection = Math.max(now, contact.promisedUntil()) + patience;
+      electionDeadline = Math.min(electionDeadline, turn());
+    }
+  }
+
+  private long turn() {
+    return earliestElection + succession.delayOf(self, configuration().voters(), options);
+  }
+
+  /** Returns whether this server waits for its turn, or asks for pre-votes in it. */
+  boolean isFirstAttempt() {
+    return hasTurns && timeouts == (role instanceof Role.PreCandidate ? 1 : 0);
   }
 
   /** Starts the timeout of an election in which this server has voted. Slow disks extend it. */
@@ -407,7 +451,10 @@ final class NodeState {
     if (standing.isBlamed() || health.isLagging()) {
       return configuration.voters().size();
     }
-    return place().higherPriorities();
+    boolean hasPreferredEnded = ended != null
+        && configuration.voters().contains(ended)
+        && configuration.member(ended).priority() > configuration.member(self).priority();
+    return place().higherPriorities() - (hasPreferredEnded ? 1 : 0);
   }
 
   /** Asks for a new snapshot of the state machine. A witness has none, so it asks for nothing. */

@@ -245,9 +245,12 @@ public final class RaftCore {
     } else if (input instanceof Input.MembersLost lost) {
       if (quiescence.onMembersLost(lost.members())) {
         election.onForgetLeader(state.role.leader());
+        voting.onLeaderGone();
       }
     } else if (input instanceof Input.ForgetLeader forget) {
+      state.ended = forget.leader().equals(state.role.leader()) ? forget.leader() : state.ended;
       election.onForgetLeader(forget.leader());
+      voting.onLeaderGone();
     } else if (input instanceof Input.BytesArriving arriving) {
       slowMessages.onArriving(arriving.from());
     } else if (input instanceof Input.BytesDelivered delivered) {

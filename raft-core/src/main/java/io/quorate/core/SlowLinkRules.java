@@ -30,7 +30,7 @@ record SlowLinkRules(NodeState state, QuorumCheck quorumCheck, RelaySource relay
         // A quiescent follower has no timer, and must not get one.
         && state.electionDeadline != Long.MAX_VALUE
         && state.contact.hearBytes(state.now, limit())) {
-      state.restartElectionTimer();
+      state.awaitTurn();
     }
   }
 

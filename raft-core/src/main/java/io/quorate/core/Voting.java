@@ -10,6 +10,8 @@ import io.quorate.message.RequestVote;
 import io.quorate.message.RequestVoteResponse;
 import io.quorate.model.EntryId;
 import io.quorate.model.NodeId;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The work of a voter. It grants its vote if all of this is true (dissertation §3.4):
@@ -32,14 +34,49 @@ final class Voting {
   /** Term of this server's vote for another candidate while that vote is not on disk yet, or 0. */
   private long voteOnItsWay;
 
+  /** Last pre-vote, if this server has refused or deferred it for the sake of its leader. */
+  private @Nullable PreVote heldBack;
+
   Voting(NodeState state) {
     this.state = state;
   }
 
   void onPreVote(PreVote request) {
-    if (!hearsOtherLeaderThan(request.from()) && state.quiescentFollower.defers(request.from())) {
-      return;
+    // On slow links and disks an election outlasts a turn, so the next turn would split the votes.
+    // A server yields only once, because the candidate may be unable to hear the answers (E31).
+    if (answer(request) && state.isFirstAttempt() && !state.hasYielded && isAhead(request)) {
+      state.hasYielded = true;
+      state.timeouts = 0;
+      state.become(new Follower(state.role.leader()));
+      long half = state.options.electionTimeout() / 2 + 1;
+      long end = state.now + half + state.random.nextLong(half);
+      state.electionDeadline = Math.max(state.electionDeadline, end);
     }
+  }
+
+  /** Returns whether an acceptable candidate is ahead in time, in its log or in the ring. */
+  private boolean isAhead(PreVote request) {
+    List<NodeId> voters = state.configuration().voters();
+    Succession ring = state.succession;
+    return state.timeouts == 0
+        || !request.last().equals(state.log.last())
+        || ring.turnOf(request.from(), voters) < ring.turnOf(state.self, voters);
+  }
+
+  /** Answers a candidate again that noticed the loss earlier, and may have given up since. */
+  void onLeaderGone() {
+    if (heldBack != null && state.isFirstAttempt() && state.role.leader() == null) {
+      answer(heldBack);
+    }
+  }
+
+  /** Returns whether this server has granted the pre-vote. */
+  private boolean answer(PreVote request) {
+    heldBack = request;
+    if (!hearsOtherLeaderThan(request.from()) && state.quiescentFollower.defers(request.from())) {
+      return false;
+    }
+    heldBack = hearsOtherLeaderThan(request.from()) ? request : null;
     boolean grant = wouldVote(request) && !hearsOtherLeaderThan(request.from());
     boolean isBehind = !request.last().isAtLeastAsUpToDateAs(state.log.last());
     if (isBehind && !hearsOtherLeaderThan(request.from())) {
@@ -56,6 +93,7 @@ final class Voting {
         grant,
         state.diskId,
         state.removalOf(request.from())));
+    return grant;
   }
 
   private boolean wouldVote(PreVote request) {
@@ -76,12 +114,12 @@ final class Voting {
 
   /** Returns whether this server has a leader that no third voter could replace. */
   private boolean hasNoRivalBut(NodeId candidate) {
-    return state.role instanceof Follower follower
-        && follower.leader() != null
+    NodeId leader = state.isFirstAttempt() ? state.succession.leader() : state.role.leader();
+    return state.role instanceof Follower
+        && leader != null
         && state.configuration().allVoters().stream()
-            .allMatch(voter -> voter.equals(state.self)
-                || voter.equals(candidate)
-                || voter.equals(follower.leader()));
+            .allMatch(voter ->
+                voter.equals(state.self) || voter.equals(candidate) || voter.equals(leader));
   }
 
   /**

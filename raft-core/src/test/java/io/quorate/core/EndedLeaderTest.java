@@ -9,7 +9,9 @@ import static io.quorate.core.Server.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.api.Input;
+import io.quorate.message.PreVote;
 import io.quorate.message.PreVoteResponse;
+import io.quorate.message.RequestVote;
 import io.quorate.message.RequestVoteResponse;
 import io.quorate.model.EntryId;
 import io.quorate.model.LogId;
@@ -62,6 +64,64 @@ class EndedLeaderTest {
     assertThat(server.core.role()).isEqualTo(RaftRole.PRE_CANDIDATE);
 
     server.receive(new PreVoteResponse(LogId.FIRST, B, A, 1, false, 0, 0));
-    assertTriesAgainSoon(server);
+    server.step(END);
+    server.flush();
+    server.pass(T / 4);
+    assertThat(Server.sent(server.flush()))
+        .contains(new PreVote(LogId.FIRST, A, B, 2, EntryId.NONE));
+  }
+
+  @Test
+  @DisplayName("repeated news of the end disturb no election that this server supports")
+  void slowElection() {
+    Server server = follower();
+    server.step(END);
+    server.receive(new PreVote(LogId.FIRST, B, A, 2, EntryId.NONE));
+    server.step(END);
+    assertThat(server.core.nextDeadline()).isGreaterThanOrEqualTo(server.now + T / 2);
+
+    server.receive(new RequestVote(LogId.FIRST, B, A, 2, EntryId.NONE, false));
+    server.settle();
+    server.step(END);
+    assertThat(server.core.nextDeadline()).isGreaterThanOrEqualTo(server.now + T);
+  }
+
+  @Test
+  @DisplayName("a refused pre-vote is answered again once, when the leader of its time has ended")
+  void answersAgain() {
+    Server server = refusingFollower();
+    server.step(new Input.ForgetLeader(B));
+    assertThat(Server.sent(server.flush())).isEmpty();
+
+    server.step(END);
+    server.step(END);
+    assertThat(Server.sent(server.flush()))
+        .singleElement()
+        .matches(answer -> ((PreVoteResponse) answer).granted());
+
+    Server late = refusingFollower();
+    late.receive(new PreVoteResponse(LogId.FIRST, B, A, 5, false, 0, 0));
+    late.settle();
+    late.step(END);
+    assertThat(Server.sent(late.flush())).isEmpty();
+  }
+
+  private static Server follower() {
+    Server server = new Server(
+        Server.options().with(options -> {
+          options.preVote = true;
+          options.stickiness = true;
+        }),
+        RecoveredLog.bootstrap(voters(A, B, C)));
+    server.receiveAppend(C, 1, EntryId.NONE, 0);
+    server.settle();
+    return server;
+  }
+
+  private static Server refusingFollower() {
+    Server server = follower();
+    server.receive(new PreVote(LogId.FIRST, B, A, 2, EntryId.NONE));
+    server.flush();
+    return server;
   }
 }

@@ -80,7 +80,11 @@ class OnlySuccessorTest {
   }
 
   @Test
-  void aCandidateThatCanWinChangesNothing() {
+  void aCandidateThatCanWinGetsTimeOnlyOnce() {
+    ask(C, LAST);
+    assertThat(server.core.nextDeadline()).isBetween(server.now + T / 2, server.now + T + 1);
+
+    server.pass(T / 4);
     assertTimerStays(C, LAST);
   }
 

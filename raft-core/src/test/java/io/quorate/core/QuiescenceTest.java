@@ -692,6 +692,7 @@ class QuiescenceTest {
     follower.now += 50 * T;
     askForPreVote(follower, C);
     follower.step(new Input.MembersLost(List.of(B)));
+    assertThat(sent(follower.flush())).as("the deferred answer").containsExactly(preVote(C, true));
     assertThat(askForPreVote(follower, C)).containsExactly(preVote(C, true));
 
     assertThat(askForPreVote(quiescentFollower(), B)).containsExactly(preVote(B, true));

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param cacheBytes number of bytes of the newest entries in memory. Entries that are not on disk
  *     yet stay in memory in any case.
  * @param electionTimers whether a server starts elections by itself
+ * @param electsByTurns whether the first election after a leader goes by turns ({@code Succession})
  * @param waitsForSlowVotes whether slow disks extend an election ({@code ElectionTimeoutExtension})
  * @param leaseShare part of the followers' promises that a leader relies on for lease reads. It is
  *     below 1 because clocks have different speeds, and 0 without lease reads.
@@ -68,6 +69,7 @@ public record CoreOptions(
     long maxApplyBytes,
     long cacheBytes,
     boolean electionTimers,
+    boolean electsByTurns,
     boolean waitsForSlowVotes,
     double leaseShare,
     long maxWriteStall,
@@ -154,6 +156,7 @@ public record CoreOptions(
     public long maxApplyBytes = 16 << 20;
     public long cacheBytes = 16 << 20;
     public boolean electionTimers = true;
+    public boolean electsByTurns = true;
     public boolean waitsForSlowVotes = true;
     public double leaseShare;
     public long maxWriteStall;
@@ -187,6 +190,7 @@ public record CoreOptions(
       maxApplyBytes = options.maxApplyBytes;
       cacheBytes = options.cacheBytes;
       electionTimers = options.electionTimers;
+      electsByTurns = options.electsByTurns;
       waitsForSlowVotes = options.waitsForSlowVotes;
       leaseShare = options.leaseShare;
       maxWriteStall = options.maxWriteStall;
@@ -220,6 +224,7 @@ public record CoreOptions(
           maxApplyBytes,
           cacheBytes,
           electionTimers,
+          electsByTurns,
           waitsForSlowVotes,
           leaseShare,
           maxWriteStall,

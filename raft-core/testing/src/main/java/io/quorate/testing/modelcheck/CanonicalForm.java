@@ -38,7 +38,8 @@ final class CanonicalForm {
   private static final Map<String, List<String>> IGNORED = Map.ofEntries(
       // The options never change, and all random numbers are equal. The number of timeouts only
       // makes the next election timeout shorter, and slow votes only make it longer. The time of
-      // entries decides nothing. The admission only delays the news of a removal.
+      // entries decides nothing. The admission only delays the news of a removal. No election goes
+      // by turns.
       entry(
           "NodeState",
           List.of(
@@ -47,6 +48,7 @@ final class CanonicalForm {
               "now",
               "electionDeadline",
               "earliestElection",
+              "succession",
               "timeouts",
               "electionTimeoutExtension",
               "admission",
@@ -64,6 +66,8 @@ final class CanonicalForm {
           List.of("since", "heartbeatDeadline", "quorumDeadline", "quorumCheckedAt")),
       entry("LeadershipTransfer", List.of("deadline", "askedAt")),
       entry("FullDisks", List.of("handOverAt")),
+      // No server learns that a process has ended.
+      entry("Voting", List.of("heldBack")),
       entry("Election", List.of("askAgainAt", "askedAt")),
       // Only operators use the answers.
       entry("VoteResponseHints", List.of("answers")),

@@ -129,6 +129,7 @@ public record SearchBounds(
     return CoreOptions.defaults(ELECTION_TIMEOUT, MILLISECOND).with(options -> {
       options.preVote = preVote;
       options.checkQuorum = false;
+      options.electsByTurns = false;
       options.stickiness = preVote;
       options.maxBatchEntries = batch;
       options.maxWriteStall = Long.MAX_VALUE / 4;

@@ -23,6 +23,7 @@ public final class NodeConfig {
   public boolean preVote = true;
   public boolean checkQuorum = true;
   public boolean stickiness = true;
+  public boolean turns;
 
   /** The leader leaves a joint configuration automatically. The default is true. */
   public boolean autoLeave = true;
@@ -54,6 +55,7 @@ public final class NodeConfig {
       // A late or held write changes the order of events, but no timeout.
       options.maxWriteStall = Long.MAX_VALUE / 4;
       options.waitsForSlowVotes = false;
+      options.electsByTurns = turns;
       options.relayFrom = copyFrom;
       options.witness = witness;
     });

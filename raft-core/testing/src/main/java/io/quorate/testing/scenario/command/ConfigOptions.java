@@ -17,6 +17,7 @@ final class ConfigOptions {
   static final List<LineOption<Consumer<NodeConfig>>> ALL = List.of(
       option("prevote", ValueKinds.ON_OFF, (config, on) -> config.preVote = on),
       option("checkquorum", ValueKinds.ON_OFF, (config, on) -> config.checkQuorum = on),
+      option("turns", ValueKinds.ON_OFF, (config, on) -> config.turns = on),
       option("stickiness", ValueKinds.ON_OFF, (config, on) -> config.stickiness = on),
       option("election", ValueKinds.DURATION, (config, nanos) -> config.election = nanos),
       option("timeout", ValueKinds.DURATION, (config, nanos) -> config.timeout = nanos),

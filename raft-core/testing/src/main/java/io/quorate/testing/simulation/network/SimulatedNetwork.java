@@ -148,6 +148,14 @@ public final class SimulatedNetwork {
     refusing.add(self);
   }
 
+  /** Refuses one attempt of a running server to connect to another, whose process has ended. */
+  public void refuseAttempt(NodeId from, NodeId to) {
+    SimulatedTransport source = transports.get(from);
+    if (source != null) {
+      source.refused(to);
+    }
+  }
+
   /**
    * Mixes up the addresses of two networks: a message in one of them also reaches the server with
    * the same name in the other.

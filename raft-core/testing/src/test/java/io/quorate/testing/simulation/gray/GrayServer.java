@@ -221,6 +221,10 @@ final class GrayServer implements AutoCloseable {
     workers.slow("log-writer", setup.sync.toNanos());
   }
 
+  void crash() {
+    workers.die();
+  }
+
   boolean isAlive() {
     return workers.areAlive();
   }
