@@ -50,7 +50,14 @@ Protections == {
     "one change at a time",                                 \* M5
     "one voter at a time",                                  \* M7
     "a joint quorum has both majorities",                   \* M8
-    "a joint configuration commits before it is left" }     \* M9
+    "a joint configuration commits before it is left",      \* M9
+    \* Reads.tla has these:
+    "a commit in the own term before a round",              \* Q1
+    "a round counts only its own answers",                  \* Q3
+    "a commit in the own term before a question counts",    \* Q19
+    "a question counts only in its term",                   \* Q19
+    "the leader and the asker are a quorum",                \* Q19
+    "an answer serves no later question" }                  \* Q20
 
 ASSUME Without \subseteq Protections
 ASSUME FirstVoters \subseteq Server /\ FirstVoters # {} /\ Nobody \notin Server

@@ -15,9 +15,11 @@ public final class BoundsReader {
   /** Options with a number. */
   private enum Count {
     NODES,
+    LEARNERS,
     SPARES,
     TERMS,
     COMMANDS,
+    READS,
     MESSAGES,
     CRASHES,
     DROPS,
@@ -46,6 +48,12 @@ public final class BoundsReader {
       "--nodes 2 --spares 1 --terms 2 --messages 1 --changes 1 --joint",
       "three-change",
       "--nodes 3 --terms 2 --messages 1 --changes 1 --joint",
+      "reads",
+      "--nodes 3 --elected --terms 2 --reads 2 --messages 1",
+      "reads-learner",
+      "--nodes 3 --learners 1 --elected --terms 2 --reads 1 --messages 1",
+      "reads-crash",
+      "--nodes 2 --terms 2 --reads 2 --messages 1 --crashes 1 --drops 1 --duplicates 1",
       "figure-8",
       "--nodes 3 --terms 4 --messages 1 --batch 1 --logs 1/2/-"));
 
@@ -53,6 +61,7 @@ public final class BoundsReader {
       new EnumMap<>(Map.of(Count.NODES, 3, Count.TERMS, 2, Count.MESSAGES, 1, Count.BATCH, 64));
   private boolean joint;
   private boolean preVote;
+  private boolean elected;
   private List<List<Long>> logs = List.of();
 
   private BoundsReader() {}
@@ -97,7 +106,9 @@ public final class BoundsReader {
     for (Count count : Count.values()) {
       usage.append(" [").append(count.option()).append(" N]");
     }
-    usage.append(" [--change] [--joint] [--pre-vote] [--logs TERMS/TERMS…] ").append(more);
+    usage
+        .append(" [--change] [--joint] [--pre-vote] [--elected] [--logs TERMS/TERMS…] ")
+        .append(more);
     usage.append("\npresets:");
     PRESETS.forEach((name, words) -> usage.append(String.format("%n  %-14s %s", name, words)));
     return usage.toString();
@@ -113,6 +124,7 @@ public final class BoundsReader {
       case "--change" -> counts.put(Count.CHANGES, 1);
       case "--joint" -> joint = true;
       case "--pre-vote" -> preVote = true;
+      case "--elected" -> elected = true;
       default -> {
         String preset = PRESETS.get(word);
         if (preset == null) {
@@ -162,9 +174,11 @@ public final class BoundsReader {
   private SearchBounds bounds() {
     return new SearchBounds(
         get(Count.NODES),
+        get(Count.LEARNERS),
         get(Count.SPARES),
         get(Count.TERMS),
         get(Count.COMMANDS),
+        get(Count.READS),
         get(Count.MESSAGES),
         get(Count.CRASHES),
         get(Count.DROPS),
@@ -174,6 +188,7 @@ public final class BoundsReader {
         get(Count.CHANGES),
         joint,
         preVote,
+        elected,
         get(Count.BATCH),
         logs);
   }

@@ -12,7 +12,8 @@ enum Budget {
   DUPLICATES(12),
   HEARTBEATS(16),
   LATE_WRITES(20),
-  CHANGES(24);
+  CHANGES(24),
+  READS(28);
 
   private final int shift;
 
@@ -40,6 +41,7 @@ enum Budget {
       case HEARTBEATS -> bounds.heartbeats();
       case LATE_WRITES -> bounds.lateWrites();
       case CHANGES -> bounds.changes();
+      case READS -> bounds.reads();
     };
   }
 }

@@ -69,6 +69,8 @@ final class CanonicalForm {
       // No server learns that a process has ended.
       entry("Voting", List.of("heldBack")),
       entry("Election", List.of("askAgainAt", "askedAt")),
+      // No time passes on a follower. A duplicate stands for the repetition of its question.
+      entry("Reading", List.of("repeatAt")),
       // Only operators use the answers.
       entry("VoteResponseHints", List.of("answers")),
       entry("SelfCheck", List.of("otherDiskSince")),

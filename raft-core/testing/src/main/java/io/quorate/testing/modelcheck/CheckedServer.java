@@ -9,6 +9,7 @@ import io.quorate.core.api.Effect;
 import io.quorate.core.api.InitialState;
 import io.quorate.core.api.Input;
 import io.quorate.core.api.Proposal;
+import io.quorate.core.api.ReadRequest;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.Message;
 import io.quorate.model.Bytes;
@@ -32,7 +33,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,9 +64,6 @@ final class CheckedServer {
     }
   }
 
-  /** Returns zero for every draw. */
-  private static final RandomGenerator NO_RANDOM = () -> 0;
-
   private final NodeId id;
   private final CoreOptions options;
   private final RaftCore core;
@@ -92,6 +89,16 @@ final class CheckedServer {
 
   private long leads;
   private long committed;
+  private long applied;
+
+  /** The index that each confirmed read waits for, by the number of the read. */
+  private final NavigableMap<Integer, Long> confirmedReads = new TreeMap<>();
+
+  /**
+   * Result of each random draw. It is zero except for the number of a server's first question to
+   * the leader, which must differ from the numbers before a restart.
+   */
+  private long draw;
 
   /** Creates a server that starts from a disk. */
   CheckedServer(NodeId id, CoreOptions options, DiskState disk) {
@@ -105,7 +112,7 @@ final class CheckedServer {
         id,
         options,
         InitialState.of(Disk.recoverLog(hardState, log)),
-        NO_RANDOM,
+        () -> draw,
         clock);
     monotonicity.onDisk(id, hardState);
     long previous = 0;
@@ -134,6 +141,11 @@ final class CheckedServer {
       feed(new Input.TimePassed());
     } else if (event instanceof ServerEvent.Propose proposed) {
       feed(new Input.Proposals(List.of(new Command(Bytes.utf8(proposed.command())))));
+    } else if (event instanceof ServerEvent.Read read) {
+      observations.add(new Observation.ReadBegun(read.number()));
+      draw = (long) read.number() << 8;
+      feed(new Input.Reads(List.of(read), true));
+      draw = 0;
     } else if (event instanceof ServerEvent.Change asked) {
       feed(new Input.Change(new Request(asked.change())));
     } else if (event instanceof ServerEvent.WriteEnds) {
@@ -170,13 +182,21 @@ final class CheckedServer {
   }
 
   private void completeApply() {
-    long index = 0;
     for (LogEntry entry : List.copyOf(applies)) {
       observations.add(new Observation.Applied(id, entry));
-      index = entry.index();
+      applied = entry.index();
     }
     applies.clear();
-    feed(new Input.Applied(index));
+    feed(new Input.Applied(applied));
+  }
+
+  private void answerReads() {
+    confirmedReads.forEach((read, index) -> {
+      if (index <= applied) {
+        observations.add(new Observation.ReadAnswered(read, applied));
+      }
+    });
+    confirmedReads.values().removeIf(index -> index <= applied);
   }
 
   private void feed(Input input) {
@@ -194,6 +214,7 @@ final class CheckedServer {
   private void flush() {
     core.flush(clock).forEach(this::perform);
     observe();
+    answerReads();
   }
 
   private void perform(Effect effect) {
@@ -210,6 +231,10 @@ final class CheckedServer {
       }
     } else if (effect instanceof Effect.Apply apply) {
       applies.addAll(apply.entries());
+    } else if (effect instanceof Effect.ReadsReady ready) {
+      for (ReadRequest read : ready.reads()) {
+        confirmedReads.put(((ServerEvent.Read) read).number(), ready.index());
+      }
     } else if (effect instanceof Effect.LoadEntries load) {
       replies.addLast(new Input.EntriesLoaded(
           load.request(), log.entries().subList((int) load.from() - 1, (int) load.through())));
@@ -290,6 +315,6 @@ final class CheckedServer {
    * disk.
    */
   byte[] canonicalForm() {
-    return CanonicalForm.of(core, hardState, log, writes, wroteAt == clock);
+    return CanonicalForm.of(core, hardState, log, writes, wroteAt == clock, confirmedReads);
   }
 }

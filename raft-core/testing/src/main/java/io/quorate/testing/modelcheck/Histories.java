@@ -7,17 +7,21 @@ import io.quorate.model.LogEntry;
 import io.quorate.model.NodeId;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.testing.invariant.ElectionSafety;
+import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.LeaderCompleteness;
 import io.quorate.testing.invariant.LogImage;
 import io.quorate.testing.invariant.LogMatching;
+import io.quorate.testing.invariant.ReadFreshness;
 import io.quorate.testing.invariant.StateMachineSafety;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The part of a run that the invariants must remember: the leader of each term, all entries that
- * ever existed, the committed entries with their terms, and the applied entries. Each such history
- * has a number, which is part of the cluster's state.
+ * ever existed, the committed entries with their terms, the applied entries, and what each read
+ * must see. Each such history has a number, which is part of the cluster's state.
  */
 final class Histories {
   /**
@@ -36,10 +40,14 @@ final class Histories {
 
   private record Applied(LogEntry entry) implements Fact {}
 
+  /** A read, and the highest index that any server had committed when it began. */
+  private record Begun(int read, long floor) implements Fact {}
+
   private final Interner<Fact> facts = new Interner<>();
   private final Interner<List<Integer>> histories = new Interner<>();
   private final Interner<Observation> observations = new Interner<>();
   private final LongIntMap known = new LongIntMap();
+  private Observation.@Nullable ReadAnswered staleRead;
 
   /** Returns the history of a cluster in which nothing has happened. */
   int none() {
@@ -53,8 +61,7 @@ final class Histories {
   /**
    * Returns the history after an observation.
    *
-   * @throws io.quorate.testing.invariant.InvariantViolation if the observation violates an
-   *     invariant
+   * @throws InvariantViolation if the observation violates an invariant
    */
   int after(int history, int observation) {
     long key = ((long) history << 32) | observation;
@@ -66,11 +73,25 @@ final class Histories {
     return after;
   }
 
+  /** Returns the read that violated an invariant. */
+  Optional<Observation.ReadAnswered> staleRead() {
+    return Optional.ofNullable(staleRead);
+  }
+
   private int compute(int history, Observation observation) {
     Replay replay = new Replay();
     TreeSet<Integer> remembered = new TreeSet<>(histories.value(history));
     for (int fact : remembered) {
       replay.remember(facts.value(fact));
+    }
+    if (observation instanceof Observation.ReadAnswered answered) {
+      try {
+        replay.checkRead(answered);
+      } catch (InvariantViolation e) {
+        staleRead = answered;
+        throw e;
+      }
+      return history;
     }
     Fact fact = replay.check(observation);
     boolean news = remembered.stream().noneMatch(other -> covers(facts.value(other), fact));
@@ -94,12 +115,17 @@ final class Histories {
     private final LogMatching matching = new LogMatching();
     private final LeaderCompleteness completeness = new LeaderCompleteness();
     private final StateMachineSafety applying = new StateMachineSafety();
+    private final ReadFreshness freshness = new ReadFreshness();
+    private final long[] floors = new long[SearchBounds.MOST + 1];
 
     void remember(Fact fact) {
       if (fact instanceof Led led) {
         elections.elected(led.node, led.term);
       } else if (fact instanceof Committed committed) {
         completeness.committed(ANOTHER, committed.entry, committed.term);
+        freshness.acknowledged(committed.entry.index());
+      } else if (fact instanceof Begun begun) {
+        floors[begun.read] = begun.floor;
       } else if (fact instanceof Existed existed) {
         matching.appended(ANOTHER, existed.previous, existed.entry);
       } else if (fact instanceof Applied applied) {
@@ -107,8 +133,14 @@ final class Histories {
       }
     }
 
+    void checkRead(Observation.ReadAnswered answered) {
+      freshness.answered("r" + answered.read(), floors[answered.read()], answered.applied());
+    }
+
     Fact check(Observation observation) {
-      if (observation instanceof Observation.Elected elected) {
+      if (observation instanceof Observation.ReadBegun begun) {
+        return new Begun(begun.read(), freshness.floor());
+      } else if (observation instanceof Observation.Elected elected) {
         elections.elected(elected.node(), elected.term());
         LogImage log = new LogImage(SnapshotMetadata.bootstrap(ClusterConfiguration.EMPTY));
         log.append(elected.log());

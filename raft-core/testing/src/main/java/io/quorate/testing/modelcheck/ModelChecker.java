@@ -129,6 +129,7 @@ public final class ModelChecker {
       state = choice.next();
     }
     writer.step(state, violating);
+    space.staleRead().ifPresent(writer::forbid);
     return new Counterexample(
         violation.property(),
         String.valueOf(violation.getMessage()),

@@ -17,6 +17,12 @@ sealed interface Observation {
   /** The server appended an entry behind the previous one. */
   record Appended(NodeId node, EntryId previous, LogEntry entry) implements Observation {}
 
+  /** A client began the read with this number. */
+  record ReadBegun(int read) implements Observation {}
+
+  /** A state machine answered a read after it had applied the entries up to this index. */
+  record ReadAnswered(int read, long applied) implements Observation {}
+
   /** The state machine of the server applied an entry. */
   record Applied(NodeId node, LogEntry entry) implements Observation {}
 }

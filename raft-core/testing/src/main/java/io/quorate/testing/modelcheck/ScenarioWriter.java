@@ -37,7 +37,7 @@ final class ScenarioWriter {
     this.space = space;
     this.ids = bounds.servers();
     lines.add(bounds.clusterLine());
-    for (int i = bounds.nodes(); i < ids.size(); i++) {
+    for (int i = bounds.members(); i < ids.size(); i++) {
       lines.add("node " + ids.get(i));
     }
     for (int i = 0; i < bounds.nodes(); i++) {
@@ -49,7 +49,7 @@ final class ScenarioWriter {
         lines.add("state " + ids.get(i) + " term=" + bounds.firstTerm());
       }
     }
-    lines.add("start");
+    lines.add(bounds.elected() ? "elect n1" : "start");
   }
 
   /** Returns the lines written so far. */
@@ -87,6 +87,11 @@ final class ScenarioWriter {
     }
   }
 
+  /** Forbids a stale read, which the scenario runner does not notice by itself. */
+  void forbid(Observation.ReadAnswered stale) {
+    lines.add("expect not read r" + stale.read() + " ready index=.." + stale.applied());
+  }
+
   private void hold(String node, boolean late) {
     if (late) {
       lines.add("disk " + node + " hold");
@@ -107,6 +112,8 @@ final class ScenarioWriter {
       lines.add("advance " + node + " 1ms");
     } else if (event instanceof ServerEvent.Propose proposed) {
       lines.add("propose " + node + " \"" + proposed.command() + "\"");
+    } else if (event instanceof ServerEvent.Read read) {
+      lines.add("read " + node + " r" + read.number() + " disk");
     } else if (event instanceof ServerEvent.Change asked) {
       lines.add("change " + node + words(asked.change()));
     } else if (event instanceof ServerEvent.Restart) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.modelcheck;
 
+import io.quorate.core.api.ReadRequest;
 import io.quorate.message.Message;
 import io.quorate.model.MembershipChange;
 
@@ -17,6 +18,9 @@ sealed interface ServerEvent {
 
   /** A client proposes a command. */
   record Propose(String command) implements ServerEvent {}
+
+  /** A client begins a linearizable read. The reads of a run are numbered from 1. */
+  record Read(int number) implements ServerEvent, ReadRequest {}
 
   /** An operator requests a membership change. */
   record Change(MembershipChange change) implements ServerEvent {}

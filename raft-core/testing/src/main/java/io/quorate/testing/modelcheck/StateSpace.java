@@ -4,6 +4,7 @@ package io.quorate.testing.modelcheck;
 import io.quorate.message.Message;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.HardState;
+import io.quorate.model.Member;
 import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
 import io.quorate.model.SnapshotMetadata;
@@ -11,9 +12,12 @@ import io.quorate.testing.invariant.DurablePromises;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.LogImage;
 import io.quorate.testing.scenario.cluster.NumberedEntries;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +49,7 @@ final class StateSpace {
   private final int writeEnds;
   private final int restart;
   private final int[] proposals;
+  private final int[] reads;
   private final int[] changes;
   private final int[] fresh;
   private @Nullable Transition violating;
@@ -62,6 +67,8 @@ final class StateSpace {
     for (int i = 0; i < proposals.length; i++) {
       proposals[i] = number(new ServerEvent.Propose("c" + (i + 1)));
     }
+    reads = new int[bounds.reads()];
+    Arrays.setAll(reads, i -> number(new ServerEvent.Read(i + 1)));
     List<MembershipChange> asked = bounds.membershipChanges();
     changes = new int[asked.size()];
     for (int i = 0; i < changes.length; i++) {
@@ -124,16 +131,34 @@ final class StateSpace {
       state[history()] = historyAfter(state[history()], step);
     }
     System.arraycopy(state, 0, fresh, 0, fresh.length);
+    if (bounds.elected()) {
+      electFirst(state);
+    }
     return state;
   }
 
+  /** Lets n1 campaign, and delivers all messages in their order, as a scenario's "elect" does. */
+  private void electFirst(int[] state) {
+    Deque<Integer> due = new ArrayDeque<>(List.of(timeout));
+    while (!due.isEmpty()) {
+      int event = due.remove();
+      int server = event == timeout ? 0 : links.get(event)[1];
+      ServerSteps.Step step = servers.step(state[server], event(event), event, false);
+      check(state, step);
+      state[server] = step.next;
+      state[history()] = historyAfter(state[history()], step);
+      Arrays.stream(step.arrivals).forEach(due::add);
+    }
+  }
+
   private CheckedServer.DiskState disk(int server) {
-    boolean voter = server < bounds.nodes();
+    boolean member = server < bounds.members();
     LogImage log = new LogImage(
-        SnapshotMetadata.bootstrap(voter ? bounds.configuration() : ClusterConfiguration.EMPTY));
+        SnapshotMetadata.bootstrap(member ? bounds.configuration() : ClusterConfiguration.EMPTY));
     log.append(NumberedEntries.entriesAfter(0, bounds.log(server)));
-    return new CheckedServer.DiskState(
-        new HardState(voter ? bounds.firstTerm() : 0, null, 0, 1), log);
+    long term = server < bounds.nodes() ? bounds.firstTerm() : 0;
+    long diskId = member ? SearchBounds.DISK : Member.ANY_DISK;
+    return new CheckedServer.DiskState(new HardState(term, null, 0, diskId), log);
   }
 
   /**
@@ -144,7 +169,7 @@ final class StateSpace {
   void expand(int[] state, Visitor visitor) {
     for (int server = 0; server < ids.size(); server++) {
       ServerState at = servers.state(state[server]);
-      if (!at.leads() && at.term() < bounds.terms() && (server == 0 || !isFresh(state))) {
+      if (!at.leads() && at.term() < bounds.terms() && mayCampaign(state, server)) {
         visitEvent(state, server, timeout, null, visitor);
       }
       if (at.writes() > 0) {
@@ -153,6 +178,9 @@ final class StateSpace {
       if (at.leads()) {
         visitLeaderEvents(state, server, visitor);
       }
+      if (isLeft(state, Budget.READS)) {
+        visitEvent(state, server, reads[Budget.READS.in(state[spent()])], Budget.READS, visitor);
+      }
       visitEvent(state, server, restart, Budget.CRASHES, visitor);
     }
     for (int i = firstMessage(); i < state.length; i++) {
@@ -160,6 +188,10 @@ final class StateSpace {
         visitMessage(state, state[i], visitor);
       }
     }
+  }
+
+  private boolean mayCampaign(int[] state, int server) {
+    return bounds.elected() ? server < 2 : server == 0 || !isFresh(state);
   }
 
   /**
@@ -273,6 +305,11 @@ final class StateSpace {
   @Nullable
   Transition violating() {
     return violating;
+  }
+
+  /** Returns the read that violated a property. */
+  Optional<Observation.ReadAnswered> staleRead() {
+    return histories.staleRead();
   }
 
   private void check(int[] state, ServerSteps.Step step) {

@@ -64,7 +64,9 @@ final class CanonicalFormTest {
   private CheckedServer server() {
     LogImage log = new LogImage(SnapshotMetadata.bootstrap(bounds.configuration()));
     return new CheckedServer(
-        N1, bounds.options(), new CheckedServer.DiskState(new HardState(0, null, 0, 1), log));
+        N1,
+        bounds.options(),
+        new CheckedServer.DiskState(new HardState(0, null, 0, SearchBounds.DISK), log));
   }
 
   private static ServerEvent append(EntryId previous, LogEntry... entries) {
@@ -180,8 +182,8 @@ final class CanonicalFormTest {
   }
 
   private CheckedServer leader() {
-    ServerEvent vote =
-        new ServerEvent.Receive(new RequestVoteResponse(LogId.FIRST, N2, N1, 1, true, 1));
+    ServerEvent vote = new ServerEvent.Receive(
+        new RequestVoteResponse(LogId.FIRST, N2, N1, 1, true, SearchBounds.DISK));
     return after(new ServerEvent.Timeout(), vote, new ServerEvent.Propose("c1"));
   }
 
@@ -195,7 +197,7 @@ final class CanonicalFormTest {
         1,
         0,
         new AppendEntriesResponse.Accepted(1),
-        1,
+        SearchBounds.DISK,
         FollowerReport.NONE);
     leader.handle(new ServerEvent.Receive(ack), false);
     return leader;
@@ -213,7 +215,7 @@ final class CanonicalFormTest {
     CheckedServer candidate = after(append(EntryId.NONE, FIRST), new ServerEvent.Timeout());
     candidate.handle(
         new ServerEvent.Receive(
-            new RequestVoteResponse(LogId.FIRST, NodeId.of("n3"), N1, 2, false, 1)),
+            new RequestVoteResponse(LogId.FIRST, NodeId.of("n3"), N1, 2, false, SearchBounds.DISK)),
         false);
     return candidate;
   }

@@ -35,6 +35,7 @@ final class ModelCheckerFindsTest {
   private static final Path SOURCES =
       Path.of(System.getProperty("basedir", "."), "../src/main/java/io/quorate/core");
   private static final int MAX_STEPS = 40;
+  private static final String STALE_READ = "linearizable reads";
 
   /**
    * A bug.
@@ -106,7 +107,54 @@ final class ModelCheckerFindsTest {
             "requireNothingPending(leader, change);",
             "",
             "--nodes 3 --terms 2 --changes 2",
-            "leader completeness"));
+            "leader completeness"),
+        staleRead(
+            "a round before the first commit of the term",
+            "Reading",
+            "if (!state.hasCommittedInTerm()) {",
+            "if (false) {",
+            "--nodes 3 --terms 2 --reads 1"),
+        staleRead(
+            "a round that earlier answers confirm",
+            "ReadRounds",
+            "round <= answeredRound",
+            "round <= answeredRound + 1",
+            "reads"),
+        staleRead(
+            "a question that counts before the first commit of the term",
+            "Reading",
+            "&& state.hasCommittedInTerm()",
+            "",
+            "--elected --commands 1 --reads 1 --messages 2"),
+        staleRead(
+            "a learner's question that saves the round",
+            "Reading",
+            "return member.isDiskKnown()",
+            "return !configuration.isVoter(asker.id) || member.isDiskKnown()",
+            "reads-learner"),
+        staleRead(
+            "a question that confirms the reads of others",
+            "Reading",
+            "asker.commit.onRead(state.commitIndex);",
+            "asker.contact.onAnswer(leader.reads.round(), asker.contact.report(), 0, 0);",
+            "reads"),
+        staleRead(
+            "an answer that serves later questions",
+            "Reading",
+            "forwarded.headMap(request + 1)",
+            "forwarded",
+            "--elected --terms 1 --commands 1 --reads 2"),
+        staleRead(
+            "a repeated question that confirms itself",
+            "ReadRounds",
+            "return new Question(read.request, true).equals(lastQuestions.get(read.from));",
+            "return lastQuestions.containsKey(read.from);",
+            "reads-learner --duplicates 1"));
+  }
+
+  private static Bug staleRead(
+      String name, String file, String correct, String wrong, String bounds) {
+    return new Bug(name, file, correct, wrong, bounds, STALE_READ);
   }
 
   @ParameterizedTest
@@ -132,7 +180,9 @@ final class ModelCheckerFindsTest {
 
       Run replay = run(mutated, ScenarioMain.class, scenario.toString());
       int lines = Files.readAllLines(scenario).size();
-      assertThat(replay.text).startsWith("FAIL " + scenario + ":" + lines + ": " + bug.property);
+      // The last line of the scenario forbids a stale read. The runner checks the rest by itself.
+      String reason = bug.property.equals(STALE_READ) ? "" : bug.property;
+      assertThat(replay.text).startsWith("FAIL " + scenario + ":" + lines + ": " + reason);
     }
     try (URLClassLoader correct = loader()) {
       Run replay = run(correct, ScenarioMain.class, scenario.toString());

@@ -25,6 +25,9 @@ final class ModelCheckerTest {
     "two, 2000000",
     "two-change, 70000",
     "three, 2000000",
+    "reads, 40000",
+    "reads-learner, 60000",
+    "reads-crash, 110000",
   })
   void finishes(String preset, long floor, TestReporter reporter) {
     Result result =

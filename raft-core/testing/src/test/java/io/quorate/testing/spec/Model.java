@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A configuration of {@code Model.tla} whose constants can be changed.
+ * A configuration of {@code Model.tla} or {@code Reads.tla} whose constants can be changed.
  *
  * @param configuration name of the configuration file, without {@code .cfg}
  * @param changes changed lines: the first word of each line, and the rest of it
@@ -44,8 +44,9 @@ record Model(String configuration, Map<String, String> changes) {
   Verdict check() {
     String name = configuration + changes.hashCode();
     Tlc tlc = new Tlc(name);
-    return tlc.with("Model.cfg", change(tlc.file(configuration + ".cfg")))
-        .check("Model", "-deadlock");
+    String module = configuration.equals("Reads") ? "Reads" : "Model";
+    return tlc.with(module + ".cfg", change(tlc.file(configuration + ".cfg")))
+        .check(module, "-deadlock");
   }
 
   /** Returns the text of the configuration file with the changed lines. */

@@ -52,7 +52,8 @@ class SpecTest {
               "FirstVoters", "{s1, s2, s3}",
               "MaxTerm", "1")),
       new Bounds("Disk", Map.of("MaxTerm", "2", "MaxLog", "2", "MaxWrites", "2")),
-      new Bounds("Membership", Map.of("MaxLog", "3", "MaxChanges", "2")));
+      new Bounds("Membership", Map.of("MaxLog", "3", "MaxChanges", "2")),
+      new Bounds("Reads", Map.of("MaxReads", "2")));
 
   /**
    * A protection that is removed from the specification.
@@ -72,6 +73,8 @@ class SpecTest {
   private static final Model REPLICATION = new Model("Replication", Map.of());
   private static final Model DISK = new Model("Disk", Map.of());
   private static final Model MEMBERSHIP = new Model("Membership", Map.of());
+
+  private static final Model READS = new Model("Reads", Map.of());
 
   /** Two servers campaign in turn. This leaves few enough states to find a late violation. */
   private static final Model FIXED_LEADERS = REPLICATION
@@ -108,7 +111,25 @@ class SpecTest {
           "a joint quorum has both majorities",
           "CommittedSurvives",
           MEMBERSHIP.with("FirstVoters", "{s1, s2, s3}")),
-      new Removal("a commit in the own term before a change", "LeaderCompleteness", FOUR_SERVERS));
+      new Removal("a commit in the own term before a change", "LeaderCompleteness", FOUR_SERVERS),
+      new Removal("a commit in the own term before a round", "ReadsAreFresh", READS),
+      new Removal("a round counts only its own answers", "ReadsAreFresh", READS),
+      new Removal("a commit in the own term before a question counts", "ReadsAreFresh", READS),
+      new Removal("a question counts only in its term", "ReadsAreFresh", READS),
+      new Removal(
+          "the leader and the asker are a quorum",
+          "ReadsAreFresh",
+          READS.with("s3", "s3 s4 = s4").with("Server", "{s1, s2, s3, s4}")),
+      new Removal(
+          "an answer serves no later question",
+          "ReadsAreFresh",
+          READS
+              .with("Server", "{s1, s2}")
+              .with("FirstVoters", "{s1, s2}")
+              .with("MaxTerm", "1")
+              .with("MaxReads", "2")
+              .replacing("Propose", "AppendCommand")
+              .replacing("Matters", "Always")));
 
   @TestFactory
   Stream<DynamicTest> allPropertiesHold() {
