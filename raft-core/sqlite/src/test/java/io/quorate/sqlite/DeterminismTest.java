@@ -173,6 +173,25 @@ class DeterminismTest extends WithDatabase {
   }
 
   @Test
+  void aStatementThatRanWithExecuteIsReusedAndActsAsANewOne() {
+    db.run("CREATE TABLE t (a)");
+    for (String text : List.of("SELECT ? FROM child", "UPDATE child SET parent = ?", "INSERT INTO t VALUES (?) RETURNING a")) {
+      List<PreparedStatement> used = new ArrayList<>();
+      SqliteStateMachine.Read<?> look = sql -> {
+        PreparedStatement statement = sql.prepareStatement(text);
+        used.add(statement.unwrap(PreparedStatement.class));
+        long before = statement.getUpdateCount();
+        statement.setInt(1, 1);
+        boolean hasRows = statement.execute();
+        return List.of(before, hasRows, statement.getUpdateCount(), hasRows ? Scripts.rows(statement.getResultSet()) : List.of());
+      };
+      String fresh = db.call(look);
+      assertThat(db.call(look)).isEqualTo(fresh);
+      assertThat(used.get(1)).isSameAs(used.get(0));
+    }
+  }
+
+  @Test
   void undoneStatisticsChooseNoPlan() throws Exception {
     db.run(
         "CREATE TABLE t (a, b, n)",

@@ -104,6 +104,24 @@ class ThreadWorkersTest {
     assertThat(wrong).hasValue(0);
   }
 
+  private static int recurse(int depth) {
+    return depth == 0 ? 0 : 1 + recurse(depth - 1);
+  }
+
+  @Test
+  @DisplayName("a state machine can recurse more deeply than the JVM's default stack allows")
+  void deepStack() {
+    List<Integer> reached = Collections.synchronizedList(new ArrayList<>());
+    Workers.Worker<Integer> worker = start("apply", depths -> {
+      depths.forEach(depth -> reached.add(recurse(depth)));
+      return Long.MAX_VALUE;
+    });
+    worker.post(70_000);
+    worker.close(LIMIT);
+
+    assertThat(reached).containsExactly(70_000);
+  }
+
   @Test
   @DisplayName("close() handles the queued tasks, and post() refuses tasks afterwards")
   void closeDrains() {
