@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.quorate.StateMachine;
 import io.quorate.json.format.StoredState;
-import io.quorate.spring.json.SpringFormat;
+import io.quorate.spring.json.StoredJson;
 import java.io.IOException;
 import java.io.InputStream;
 import org.springframework.core.ResolvableType;
@@ -47,7 +47,7 @@ public abstract class JsonStateMachine<S, C, R> implements StateMachine<C, R> {
     ResolvableType type =
         ResolvableType.forClass(JsonStateMachine.class, getClass()).getGeneric(0);
     stored = new StoredState<>(
-        SpringFormat.of(type),
+        new StoredJson<S>(type).format(),
         empty,
         io.quorate.json.JsonSharing.valueOf(sharing.name()),
         getClass());

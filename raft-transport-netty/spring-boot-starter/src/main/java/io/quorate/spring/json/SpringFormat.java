@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.quorate.json.format.Frontend;
 import io.quorate.json.format.StoredJson;
-import io.quorate.model.Internal;
 import io.quorate.spring.JsonCodec;
 import io.quorate.spring.JsonStateMachine;
 import java.lang.reflect.AccessibleObject;
@@ -13,8 +12,7 @@ import java.util.stream.Stream;
 import org.springframework.core.ResolvableType;
 
 /** The format of {@code raft-json} with Spring's types, and the starter's loggers and access. */
-@Internal
-public final class SpringFormat {
+final class SpringFormat {
   /** The opener is code of this module, to which applications open their packages. */
   private static final Frontend STARTER = new Frontend(
       JsonCodec.class,
@@ -25,7 +23,7 @@ public final class SpringFormat {
   private SpringFormat() {}
 
   /** Returns the stored form of a type, whose type arguments count too. */
-  public static <T> StoredJson<T> of(ResolvableType type) {
+  static <T> StoredJson<T> of(ResolvableType type) {
     return new StoredJson<>(types -> javaType(types, type), STARTER);
   }
 

@@ -24,6 +24,11 @@ public final class StoredJson<T> {
     format = SpringFormat.of(type);
   }
 
+  /** Returns the form of {@code raft-json} to which this class delegates. */
+  public io.quorate.json.format.StoredJson<T> format() {
+    return format;
+  }
+
   /** Returns the codec, which refuses what would lose data, and warns of other changes. */
   public Codec<T> codec() {
     return format.codec();
