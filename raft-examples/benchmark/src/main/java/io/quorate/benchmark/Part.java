@@ -61,8 +61,9 @@ enum Part {
             besidePeers(Scenario.ZONES, Library.JGROUPS_RAFT, Library.SOFA_JRAFT),
             List.of(Candidate.quorate("TLS", Scenario.ZONES_WITH_TLS)));
       case GROUPS -> besidePeers(Scenario.MANY_GROUPS);
-      case USUAL, OPEN, READS ->
-        besidePeers(Scenario.PLAIN, Library.JGROUPS_RAFT, Library.SOFA_JRAFT);
+      case USUAL, OPEN -> besidePeers(Scenario.PLAIN, Library.JGROUPS_RAFT, Library.SOFA_JRAFT);
+      case READS ->
+        concat(USUAL.candidates(), List.of(Candidate.quorate("lease", Scenario.LEASE_READS)));
       case BUSY_GROUPS -> besidePeers(Scenario.BUSY_GROUPS);
       case LONG_LINK -> besidePeers(Scenario.LONG_LINK);
       case STRUCTURES -> besidePeers(Scenario.STRUCTURES, Library.ZOOKEEPER);

@@ -5,6 +5,7 @@ import io.quorate.Codec;
 import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
 import io.quorate.RaftServer;
+import io.quorate.ReadConsistency;
 import io.quorate.SnapshotPolicy;
 import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
@@ -54,7 +55,11 @@ final class QuorateServer implements Target {
       return withoutTypes(
           Structures.builder().clients().start(node -> place(node, settings)).node());
     }
-    return place(RaftNode.builder(state, Codec.bytes()), settings).start();
+    var node = RaftNode.builder(state, Codec.bytes());
+    if (scenario == Scenario.LEASE_READS) {
+      node.config(RaftConfig.builder().leaseReads(true).build());
+    }
+    return place(node, settings).start();
   }
 
   private <C, R> RaftNode.Builder<C, R> place(RaftNode.Builder<C, R> node, HostSettings settings) {
@@ -156,7 +161,9 @@ final class QuorateServer implements Target {
 
   @Override
   public CompletableFuture<?> read() {
-    return firstGroup().read(state::count);
+    return scenario == Scenario.LEASE_READS
+        ? firstGroup().read(state::count, ReadConsistency.LEASE)
+        : firstGroup().read(state::count);
   }
 
   @Override
