@@ -1,13 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.sqlite;
 
+import static java.util.Objects.requireNonNull;
+
 import io.quorate.Entry;
 import io.quorate.StateMachine;
 import io.quorate.StatePosition;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.util.List;
 import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteLimits;
 
@@ -20,6 +24,7 @@ final class CommandRunner implements AutoCloseable {
 
   private final ErrorLatch errors = new ErrorLatch();
   private final SQLiteConnection db;
+  private final SchemaStack stack;
   private final WriteAheadLog log;
   private final EntryFunctions functions;
   private final DateFunctions dates;
@@ -34,24 +39,37 @@ final class CommandRunner implements AutoCloseable {
   private volatile StatePosition position;
   private volatile long digest;
 
-  static CommandRunner open(Path file, SqliteStateMachine.Digest choice, ReadGate reads)
+  static CommandRunner open(
+      Path file, SqliteStateMachine.Digest choice, ReadGate reads, SchemaStack stack)
       throws IOException {
     try {
-      SQLiteConnection db = Sqlite.open(file);
-      try {
-        return new CommandRunner(db, file, choice, reads);
-      } catch (SQLException | IOException | RuntimeException e) {
-        Sqlite.closeAfter(e, db);
-        throw e;
-      }
+      return (CommandRunner) requireNonNull(SchemaStack.runOnUnknownSchema(() -> {
+        SQLiteConnection db = Sqlite.open(file);
+        try {
+          return new CommandRunner(db, file, choice, reads, stack);
+        } catch (IOException e) {
+          Sqlite.closeAfter(e, db);
+          throw new UncheckedIOException(e);
+        } catch (SQLException | RuntimeException e) {
+          Sqlite.closeAfter(e, db);
+          throw e;
+        }
+      }));
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
     } catch (SQLException | IllegalArgumentException e) {
       throw new IOException(file + " cannot be opened: " + e.getMessage(), e);
     }
   }
 
   private CommandRunner(
-      SQLiteConnection db, Path file, SqliteStateMachine.Digest choice, ReadGate reads)
+      SQLiteConnection db,
+      Path file,
+      SqliteStateMachine.Digest choice,
+      ReadGate reads,
+      SchemaStack stack)
       throws SQLException, IOException {
+    this.stack = stack;
     this.db = db;
     if (db.getMetaData().getDatabaseMinorVersion() < OLDEST_MINOR_VERSION) {
       throw new SQLException("sqlite-jdbc has the version " + db.libversion() + ", but 3."
@@ -74,7 +92,10 @@ final class CommandRunner implements AutoCloseable {
     functions = new EntryFunctions(db, errors);
     dates = new DateFunctions(db, errors);
     rows = new RowDigest(db, errors, digest != StateMachine.NO_DIGEST);
-    statements = new StatementCache(db, SqlRules.COMMAND, DeepStack.ofCommands(db));
+    for (String type : List.of("table", "index", "view", "trigger")) {
+      Sqlite.definitions(db, type).forEach(stack::note);
+    }
+    statements = new StatementCache(db, SqlRules.COMMAND, DeepStack.ofCommands(db, stack));
     schema = new Schema(db, file, rows, dates, statements);
     db.commit();
     save = db.prepareStatement(StateRow.SAVE);
@@ -88,7 +109,7 @@ final class CommandRunner implements AutoCloseable {
   <R> R run(Entry<?> entry, SqliteStateMachine.Read<R> command) throws SQLException {
     log.beginBatch();
     errors.beginCommand();
-    errors.orBreak(() -> begin(entry));
+    orBreak(() -> begin(entry));
     GuardedConnection guard = new GuardedConnection(db, statements, errors, schema::execute);
     R result;
     try {
@@ -99,16 +120,20 @@ final class CommandRunner implements AutoCloseable {
       schema.checkCommand();
     } catch (Throwable e) {
       errors.note(e);
-      errors.orBreak(() -> {
+      orBreak(() -> {
         undo.executeUpdate();
         end();
       });
       errors.check();
       throw e;
     }
-    errors.orBreak(this::end);
+    orBreak(this::end);
     digest = rows.chainedTo(digest);
     return result;
+  }
+
+  private void orBreak(ErrorLatch.Step task) throws SQLException {
+    errors.orBreak(() -> stack.runInCommand(task));
   }
 
   private void begin(Entry<?> entry) throws SQLException {
@@ -128,7 +153,7 @@ final class CommandRunner implements AutoCloseable {
 
   void commit(StatePosition reached) throws SQLException, IOException {
     log.beginBatch();
-    errors.orBreak(() -> {
+    orBreak(() -> {
       Sqlite.bind(save, reached.toBytes(), digest);
       save.executeUpdate();
       db.commit();
@@ -158,7 +183,7 @@ final class CommandRunner implements AutoCloseable {
   public void close() throws SQLException {
     log.close();
     try (dates) {
-      db.close();
+      stack.runOnAnyThread(db::close);
     }
   }
 }

@@ -10,6 +10,7 @@ import io.quorate.model.GroupId;
 import io.quorate.spi.StorageDirectory;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -52,23 +53,32 @@ record DatabaseImport(Path database, StateDirectory scratch) implements StateMac
 
   @Override
   public Capture snapshot() {
-    return scratch.capture(target -> {
-      try (SQLiteConnection source = Sqlite.openReadOnly(database)) {
-        Sqlite.beginRead(source);
-        checkSchema(source);
-        try (SQLiteConnection copy = Sqlite.open(Sqlite.copy(source, target))) {
-          try (var stack = DeepStack.ofReads(copy, () -> new SchemaNesting(copy))) {
-            stack.runOnTables(() -> {
-              checkRows(copy);
-              return null;
-            });
-          }
-          new IndexedNow(database).warn(copy);
-          Sqlite.execute(copy, "DROP TABLE IF EXISTS quorate_state");
-          StateRow.create(copy);
-        }
+    return scratch.capture(target -> SchemaStack.runOnUnknownSchema(() -> {
+      try {
+        copyTo(target);
+        return null;
+      } catch (IOException e) {
+        throw new UncheckedIOException(e.getMessage(), e);
       }
-    });
+    }));
+  }
+
+  private void copyTo(Path target) throws SQLException, IOException {
+    try (SQLiteConnection source = Sqlite.openReadOnly(database)) {
+      Sqlite.beginRead(source);
+      checkSchema(source);
+      try (SQLiteConnection copy = Sqlite.open(Sqlite.copy(source, target))) {
+        try (var stack = DeepStack.ofReads(copy, () -> new SchemaNesting(copy))) {
+          stack.runOnTables(() -> {
+            checkRows(copy);
+            return null;
+          });
+        }
+        new IndexedNow(database).warn(copy);
+        Sqlite.execute(copy, "DROP TABLE IF EXISTS quorate_state");
+        StateRow.create(copy);
+      }
+    }
   }
 
   private static void checkSchema(Connection db) throws SQLException {

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.sqlite;
 
+import static java.util.Objects.requireNonNull;
+
 import io.quorate.sqlite.GuardedConnection.Call;
 import io.quorate.sqlite.SchemaNesting.Reach;
 import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
@@ -28,48 +31,56 @@ final class DeepStack implements AutoCloseable {
 
   private static final long BYTES_OF_LEVEL = 1536;
 
-  /** SQLite's limit for views in views, which counts only those whose columns it has not cached. */
-  private static final int MAX_NEW_VIEWS = 1000;
-
   interface SchemaSource {
     SchemaNesting load() throws SQLException;
   }
 
   private final SQLiteConnection db;
   private final SchemaSource source;
-  private final boolean mustAgree;
+  private final SchemaStack stored;
   private @Nullable SchemaNesting schema;
   private @Nullable ExecutorService thread;
   private long levelsOfThread;
+  private boolean hasCachedLongChain;
 
-  private DeepStack(SQLiteConnection db, SchemaSource source, boolean mustAgree) {
+  private DeepStack(SQLiteConnection db, SchemaSource source, SchemaStack stored) {
     this.db = db;
     this.source = source;
-    this.mustAgree = mustAgree;
+    this.stored = stored;
   }
 
-  static DeepStack ofCommands(SQLiteConnection db) {
-    return new DeepStack(db, () -> new SchemaNesting(db), true);
+  static DeepStack ofCommands(SQLiteConnection db, SchemaStack stored) {
+    return new DeepStack(db, () -> new SchemaNesting(db), stored);
   }
 
+  /** Returns the stack of a transaction that has loaded its schema, and cannot change it. */
   static DeepStack ofReads(SQLiteConnection db, SchemaSource source) {
-    return new DeepStack(db, source, false);
+    return new DeepStack(db, source, new SchemaStack());
   }
 
   void forgetSchema() {
     schema = null;
+    hasCachedLongChain = false;
+  }
+
+  /** Returns whether SQLite may now accept a chain of views that it refuses after a restart. */
+  boolean hasCachedLongChain() {
+    return hasCachedLongChain;
   }
 
   private SchemaNesting schema() throws SQLException {
     if (schema == null) {
-      schema = source.load();
+      stored.runInCommand(() -> schema = source.load());
     }
-    return schema;
+    return requireNonNull(schema);
   }
 
   /** Runs a call that may compile a statement. */
   @Nullable
   Object run(SqlStatement sql, Call call) throws SQLException {
+    if (sql.isAt(0, "CREATE") || sql.isAt(0, "ALTER")) {
+      stored.note(sql);
+    }
     return run(SchemaNesting.isSelfContained(sql) ? Reach.of(sql) : schema().of(sql), call);
   }
 
@@ -98,16 +109,18 @@ final class DeepStack implements AutoCloseable {
           "SQL that is nested " + reach.levels() + " levels deep, with its views and triggers,",
           "the limit is " + MAX_LEVELS + ". Use shorter chains of views and subqueries");
     }
+    hasCachedLongChain |= reach.views() > 0 && schema().mayHaveLongChain();
+    long levels = Math.max(reach.levels(), stored.levelsOfCommands());
     // Within a function that SQLite has called, another thread would wait for the connection.
-    if (reach.levels() <= USUAL_LEVELS || Thread.holdsLock(db.getDatabase())) {
-      return call.run();
-    }
-    if (mustAgree && reach.views() >= MAX_NEW_VIEWS - 1) {
-      Sqlite.execute(db, "PRAGMA writable_schema = RESET"); // A restarted server has no cache.
-    }
+    return levels <= USUAL_LEVELS || Thread.holdsLock(db.getDatabase())
+        ? call.run()
+        : await(call, threadFor(levels));
+  }
+
+  /** Runs a call on another thread. The wait ignores interrupts, as SQLite itself does. */
+  static @Nullable Object await(Call call, Executor thread) throws SQLException {
     try {
-      return CompletableFuture.supplyAsync(() -> unchecked(call), threadFor(reach.levels()))
-          .join();
+      return CompletableFuture.supplyAsync(() -> unchecked(call), thread).join();
     } catch (CompletionException e) {
       if (e.getCause() instanceof SQLException failure) {
         throw failure;
@@ -130,14 +143,15 @@ final class DeepStack implements AutoCloseable {
     if (thread == null || levelsOfThread < levels) {
       close();
       levelsOfThread = levels;
-      thread = Executors.newSingleThreadExecutor(task -> {
-        var deep =
-            new Thread(null, task, "quorate-sqlite-deep", BASE_BYTES + levels * BYTES_OF_LEVEL);
-        deep.setDaemon(true);
-        return deep;
-      });
+      thread = Executors.newSingleThreadExecutor(task -> newThread(task, levels * BYTES_OF_LEVEL));
     }
     return thread;
+  }
+
+  static Thread newThread(Runnable task, long extraBytes) {
+    var deep = new Thread(null, task, "quorate-sqlite-deep", BASE_BYTES + extraBytes);
+    deep.setDaemon(true);
+    return deep;
   }
 
   /** Ends the thread, which frees its stack. A later call starts another one. */

@@ -357,9 +357,11 @@ final class GuardedConnection implements AutoCloseable {
       isReusable &= (name.startsWith("set") && arguments.length > 1) || TRACELESS.contains(name);
       hasOwnCount |= name.equals("getMoreResults");
       if (name.equals("getMetaData")) { // The driver forgets the columns of a used statement.
-        return unused().getMetaData();
+        PreparedStatement unused = statements.prepare(prepared.sql());
+        open.add(new Guard(Statement.class, unused, this));
+        return unused.getMetaData();
       } else if (name.endsWith("UpdateCount") && !hasOwnCount) { // Only execute() sets the count.
-        long count = unused().getLargeUpdateCount();
+        long count = Math.min(0, prepared.statement().getLargeUpdateCount());
         return name.equals("getUpdateCount") ? (Object) (int) count : (Object) count;
       } else if (name.equals("getResultSet")) {
         rows = (ResultSet) forward(method, arguments);
@@ -386,12 +388,6 @@ final class GuardedConnection implements AutoCloseable {
         isReusable &= ErrorLatch.violationIn(e) != null; // The driver closes it after other errors.
         throw e;
       }
-    }
-
-    private PreparedStatement unused() throws SQLException {
-      PreparedStatement unused = statements.prepare(prepared.sql());
-      open.add(new Guard(Statement.class, unused, this));
-      return unused;
     }
 
     @Override

@@ -13,14 +13,17 @@ import org.sqlite.SQLiteConnection;
 final class PinnedCapture implements StateMachine.Capture {
   private final StateDirectory files;
   private final ReadGate gate;
+  private final SchemaStack stack;
   private final SQLiteConnection pinned;
 
-  PinnedCapture(StateDirectory files, Path file, ReadGate gate) throws SQLException {
+  PinnedCapture(StateDirectory files, Path file, ReadGate gate, SchemaStack stack)
+      throws SQLException {
     this.files = files;
     this.gate = gate;
+    this.stack = stack;
     pinned = Sqlite.openReadOnly(file);
     try {
-      Sqlite.beginRead(pinned);
+      stack.runOnAnyThread(() -> Sqlite.beginRead(pinned));
     } catch (SQLException e) {
       Sqlite.closeAfter(e, pinned);
       throw e;
@@ -47,7 +50,7 @@ final class PinnedCapture implements StateMachine.Capture {
   @Override
   public void close() throws IOException {
     try {
-      pinned.close();
+      stack.runOnAnyThread(pinned::close);
     } catch (SQLException e) {
       throw new IOException(e);
     } finally {

@@ -32,6 +32,7 @@ final class ReaderPool {
 
   private final Path file;
   private final ReadGate gate;
+  private final SchemaStack stack;
   private final BlockingQueue<Reader> idle = new ArrayBlockingQueue<>(MAX_IDLE);
   private final ReadWriteLock lock = new ReentrantReadWriteLock();
   private boolean isClosed;
@@ -40,9 +41,10 @@ final class ReaderPool {
   /** The time from which the running reads are in the way of a change. */
   private volatile @Nullable Long changeDue;
 
-  ReaderPool(Path file, ReadGate gate) {
+  ReaderPool(Path file, ReadGate gate, SchemaStack stack) {
     this.file = file;
     this.gate = gate;
+    this.stack = stack;
   }
 
   <T extends @Nullable Object> T read(SqliteStateMachine.Read<T> query) throws SQLException {
@@ -85,7 +87,7 @@ final class ReaderPool {
       changeDue = null;
       schema = null;
       for (Reader reader = idle.poll(); reader != null; reader = idle.poll()) {
-        reader.db.close();
+        reader.close();
       }
       change.run();
     } catch (SQLException e) {
@@ -113,7 +115,7 @@ final class ReaderPool {
         throws SQLException {
       try {
         current = read;
-        Sqlite.beginRead(db);
+        stack.runOnAnyThread(() -> Sqlite.beginRead(db));
         var statements =
             new StatementCache(db, SqlRules.READ, DeepStack.ofReads(db, this::nesting));
         T answer;
@@ -123,13 +125,17 @@ final class ReaderPool {
         db.setAutoCommit(true);
         current = null;
         if (!idle.offer(this)) {
-          db.close();
+          close();
         }
         return answer;
       } catch (Throwable e) {
-        Sqlite.closeAfter(e, db);
+        Sqlite.closeAfter(e, this::close);
         throw e;
       }
+    }
+
+    void close() throws SQLException {
+      stack.runOnAnyThread(db::close);
     }
 
     private SchemaNesting nesting() throws SQLException {

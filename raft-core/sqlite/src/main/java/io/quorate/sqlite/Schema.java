@@ -118,7 +118,7 @@ final class Schema {
   /** Brings the connection into the state that it would have after a restart. */
   void endCommand() throws SQLException {
     keys.endCommand();
-    if (hasChanged) {
+    if (hasChanged || statements.stack().hasCachedLongChain()) {
       reload();
     } else if (hasStatistics && dates.hasReplacedNow()) {
       statements.clear(); // The planner may have looked this command's time up in the statistics.

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * The {@link Nesting} that a schema adds to statements. It follows from the text of the schema, and
@@ -57,11 +58,15 @@ final class SchemaNesting {
   /** Enough for millions of sorted rows, which those functions could only insert in hours. */
   private static final Reach OF_TREE = Reach.of(100_000).forRows();
 
+  /** SQLite's limit for views in views, which counts only those whose columns it has not cached. */
+  private static final int MAX_NEW_VIEWS = 1000;
+
   private final Map<String, SqlStatement> views = new HashMap<>();
 
   /** The levels of each table's generated columns and checks, and those of the indexes. */
   private final Map<String, Reach> tables = new HashMap<>();
 
+  private final boolean mayHaveLongChain;
   private final Reach ofTables;
   private final Reach ofTablesAndViews;
 
@@ -84,11 +89,22 @@ final class SchemaNesting {
       all = all.plus(new Reach(view.levels(), 1, false));
     }
     ofTablesAndViews = all;
+    mayHaveLongChain = views.size() >= MAX_NEW_VIEWS - 1
+        && views.values().stream().filter(this::namesOtherView).count() >= MAX_NEW_VIEWS - 2;
     Reach writes = ofTables;
     for (SqlStatement trigger : Sqlite.definitions(db, "trigger")) {
       writes = writes.max(throughNames(trigger));
     }
     ofWrites = writes;
+  }
+
+  private boolean namesOtherView(SqlStatement view) {
+    return IntStream.range(view.placeOfTarget() + 1, view.size())
+        .anyMatch(i -> views.containsKey(view.name(i)));
+  }
+
+  boolean mayHaveLongChain() {
+    return mayHaveLongChain;
   }
 
   /** Returns whether SQLite looks at no other object for this statement. */

@@ -78,6 +78,7 @@ public abstract class SqliteStateMachine<C, R> implements DurableStateMachine<C,
   private final transient Path file;
   private final transient Digest digest;
   private final transient ReadGate gate = new ReadGate();
+  private final transient SchemaStack stack = new SchemaStack();
   private final transient ReaderPool readers;
   private transient volatile CommandRunner runner;
   private transient volatile @Nullable Thread applying;
@@ -101,9 +102,9 @@ public abstract class SqliteStateMachine<C, R> implements DurableStateMachine<C,
     this.digest = requireNonNull(digest, "digest");
     files = StateDirectory.open(directory);
     file = files.current().resolve(Sqlite.FILE);
-    readers = new ReaderPool(file, gate);
+    readers = new ReaderPool(file, gate, stack);
     try {
-      runner = CommandRunner.open(file, digest, gate);
+      runner = CommandRunner.open(file, digest, gate, stack);
     } catch (IOException | RuntimeException | Error e) {
       Sqlite.closeAfter(e, files);
       throw e;
@@ -244,7 +245,7 @@ public abstract class SqliteStateMachine<C, R> implements DurableStateMachine<C,
   @Override
   public final Capture snapshot(StatePosition position) {
     try {
-      return new PinnedCapture(files, file, gate);
+      return new PinnedCapture(files, file, gate, stack);
     } catch (SQLException e) {
       throw Sqlite.unchecked(e);
     }
@@ -254,7 +255,7 @@ public abstract class SqliteStateMachine<C, R> implements DurableStateMachine<C,
   public final void restore(InputStream in, StatePosition position) throws IOException {
     readers.whileReplaced(() -> {
       files.restore(in, runner);
-      runner = CommandRunner.open(file, digest, gate);
+      runner = CommandRunner.open(file, digest, gate, stack);
     });
   }
 

@@ -132,6 +132,8 @@ final class WriteAheadLog {
         } finally {
           connection.release();
         }
+      } else {
+        postpone("a batch of commands that takes longer than a second");
       }
     } catch (SQLException | InterruptedException | RuntimeException e) {
       LOG.warn("{} cannot be emptied", file, e);
@@ -156,8 +158,8 @@ final class WriteAheadLog {
   private void postpone(Object cause) {
     limit = size + USUAL_BYTES;
     LOG.warn(
-        "{} has {} MiB and keeps growing, because it is in use by {}. Keep reads below a second, or"
-            + " leave gaps between them",
+        "{} has {} MiB and keeps growing, because it is in use by {}. Keep reads and commands below a"
+            + " second, or leave gaps between the reads",
         file,
         size >> 20,
         cause);

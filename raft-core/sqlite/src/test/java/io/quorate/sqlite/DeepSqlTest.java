@@ -63,6 +63,8 @@ class DeepSqlTest {
       }
       if (!form.schema.apply(1).isEmpty()) {
         try (Scripts db = new Scripts(home)) {
+          db.snapshot(db.position()).close();
+          db.run("CREATE TABLE undone (a CHECK (0))", "INSERT INTO undone VALUES (1)");
           assertThat(outcome(db, () -> db.call(sql -> firstValue(sql, query)))).isEqualTo(outcome);
         }
         importUnlessRefused(home);
@@ -111,6 +113,11 @@ class DeepSqlTest {
     assertThat(grow(RecursiveForm.ROWS_WITH_TIME, 125, 8000, "1m"))
         .contains("8000 8000 changed")
         .doesNotContain(FAILED);
+  }
+
+  @Test
+  void aDeepViewNeedsNoLargeStackToBeLoaded() throws Exception {
+    assertThat(grow(RecursiveForm.STORED_OPERATORS, 150_000, 150_000, "1m")).contains("150000 1");
   }
 
   @Tag("thorough")

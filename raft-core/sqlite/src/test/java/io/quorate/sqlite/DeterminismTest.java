@@ -175,20 +175,51 @@ class DeterminismTest extends WithDatabase {
   @Test
   void aStatementThatRanWithExecuteIsReusedAndActsAsANewOne() {
     db.run("CREATE TABLE t (a)");
-    for (String text : List.of("SELECT ? FROM child", "UPDATE child SET parent = ?", "INSERT INTO t VALUES (?) RETURNING a")) {
-      List<PreparedStatement> used = new ArrayList<>();
+    for (String text : List.of(
+        "SELECT ? FROM child",
+        "UPDATE child SET parent = ?",
+        "INSERT INTO t VALUES (?) RETURNING a")) {
+      List<Object> used = new ArrayList<>();
       SqliteStateMachine.Read<?> look = sql -> {
         PreparedStatement statement = sql.prepareStatement(text);
-        used.add(statement.unwrap(PreparedStatement.class));
+        used.add(statement.getParameterMetaData()); // This is the statement of the driver.
         long before = statement.getUpdateCount();
         statement.setInt(1, 1);
         boolean hasRows = statement.execute();
-        return List.of(before, hasRows, statement.getUpdateCount(), hasRows ? Scripts.rows(statement.getResultSet()) : List.of());
+        return List.of(
+            before,
+            hasRows,
+            statement.getUpdateCount(),
+            hasRows ? Scripts.rows(statement.getResultSet()) : List.of());
       };
       String fresh = db.call(look);
       assertThat(db.call(look)).isEqualTo(fresh);
       assertThat(used.get(1)).isSameAs(used.get(0));
     }
+  }
+
+  @Test
+  void theCountOfAChangeOfTheSchemaCanBeRead() {
+    assertThat(db.call(sql -> {
+          PreparedStatement create = sql.prepareStatement("CREATE TABLE t (a)");
+          create.executeUpdate();
+          return create.getUpdateCount();
+        }))
+        .isEqualTo("0");
+  }
+
+  @Test
+  void theLimitOfViewsInViewsIgnoresEarlierCommandsAndEndsNoOpenResult() {
+    db.run("CREATE VIEW v0 AS SELECT 1");
+    db.run(IntStream.range(0, 1200)
+        .mapToObj(i -> "CREATE VIEW v" + (i + 1) + " AS SELECT * FROM v" + i)
+        .toArray(String[]::new));
+    assertThat(db.run("SELECT * FROM v600")).isEqualTo("1");
+    assertThatThrownBy(() -> db.run("SELECT * FROM v1200")).hasMessageContaining("too deep");
+    assertThat(
+            db.run(
+                "SELECT (SELECT count(*) FROM child WHERE parent <= cid) FROM pragma_table_info('parent')"))
+        .isEqualTo("0;1");
   }
 
   @Test

@@ -49,6 +49,12 @@ enum RecursiveForm {
               i -> "CREATE VIEW v" + (i + 1) + " AS SELECT * FROM v" + i + " UNION VALUES (1)"
                   + " UNION VALUES (1)".repeat(400)),
       n -> "SELECT * FROM v" + (n / 400 + 1)),
+  STORED_COLLATIONS(
+      n -> "CREATE VIEW v AS SELECT 'a'" + " COLLATE rtrim".repeat(n), n -> "SELECT 1"),
+  STORED_OPERATORS(n -> "CREATE VIEW v AS SELECT " + nested(n), n -> "SELECT 1"),
+  STORED_TRIGGER(
+      n -> "CREATE TABLE t (a); CREATE TRIGGER r INSERT ON t BEGIN SELECT " + nested(n) + "; END",
+      n -> "SELECT 1"),
   CHAIN_OF_COLUMNS(n -> generated(n, 1), n -> "SELECT c" + n + " FROM t"),
   OPERATORS_THROUGH_COLUMNS(n -> generated(30, n), n -> "SELECT c30 FROM t"),
   CHAIN_OF_TRIGGERS(
@@ -89,6 +95,12 @@ enum RecursiveForm {
   private static String insert(int rows, String computed) {
     return "INSERT INTO t VALUES "
         + list(rows, ",", i -> i % 2 == 0 ? "(1)" : "(" + computed + ")");
+  }
+
+  private static String nested(int operators) {
+    int selects = operators / 900 + 1;
+    return "(SELECT * FROM (SELECT ".repeat(selects) + "1"
+        + ("))" + "|1".repeat(900)).repeat(selects);
   }
 
   private static String generated(int columns, int operators) {
