@@ -20,6 +20,30 @@ import org.jspecify.annotations.Nullable;
  * <p>Until the idempotency keys are known to be on, no command gets a number behind one that has a
  * key. If its attempt were lost, later commands could not pass while the keys stay off, because
  * their numbers would clear the way for that attempt.
+ *
+ * <p>So one caller can delay another in these cases:
+ *
+ * <ul>
+ *   <li>The commands behind a refused attempt wait for its upload and for the results of all
+ *       earlier commands.
+ *   <li>A command that waits for room can delay all threads if an attempt of that command, or of a
+ *       later command of the same thread, got no answer.
+ *   <li>If the session was opened before the keys were on, later commands wait for the outcome of
+ *       the first command with a key, so their latency can double once. With {@code
+ *       retries(false)}, each command with a key costs them a round trip while the keys are off.
+ *   <li>If such a client's queued commands with keys time out in flight, the next ones can fail
+ *       unsent, up to a second before their timeout.
+ *   <li>If an attempt of a command that waits for the keys got no answer, at most 255 later
+ *       commands overtake that command, and the rest wait. All later commands can have to wait if
+ *       the keys are off although the client has seen them on, as after a restore.
+ *   <li>{@link LoadShedding} holds back a queued command that would time out behind the client's
+ *       own backlog, and the later commands with it. With a distant server or a slow disk, the
+ *       backlog may be that of other callers. The later commands then lose time, at most until that
+ *       command's deadline.
+ * </ul>
+ *
+ * <p>Queued commands reach the log late, especially after a change of leader, so a server's backlog
+ * can reach its peak after the last request.
  */
 final class CommandChain<C extends ClientSession.Call> {
   private static final long UNLIMITED = Integer.MAX_VALUE;
