@@ -35,6 +35,10 @@ import io.quorate.runtime.read.Watches;
  * calls, so that these calls use at most about a sixteenth of that thread's time. A condition that
  * takes longer than 6 ms can exceed that share. So many watches delay each other, but hardly the
  * commands. The first call of a condition is not limited in this way.
+ *
+ * <p>Keys are optional, because a state machine that forgets to name one leaves a watch waiting.
+ * They travel through the thread, because each wrapper would have to pass on a parameter of {@code
+ * readWhen} or a method of {@link StateMachine}.
  */
 public final class WatchKeys {
   private WatchKeys() {}

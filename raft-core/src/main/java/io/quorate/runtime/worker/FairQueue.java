@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A round robin was rejected, because a quiet group would wait for one turn of each of a
  * thousand busy ones.
  *
+ * <p>Giving every fourth turn to the oldest worker would be simpler, but groups with slow calls
+ * would then get nearly all the time.
+ *
  * @param <W> type of the workers, which the simulation replaces
  */
 public final class FairQueue<W> {
