@@ -44,6 +44,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Queued commands reach the log late, especially after a change of leader, so a server's backlog
  * can reach its peak after the last request.
+ *
+ * <p>Other threads do not pass a lost attempt after some time, because that attempt can arrive
+ * later still, and overtake an earlier command of its thread.
  */
 final class CommandChain<C extends ClientSession.Call> {
   private static final long UNLIMITED = Integer.MAX_VALUE;

@@ -18,6 +18,12 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>The forecast takes the faster of two results whose attempts did not overlap, because an
  * election or a pause delays only one of them.
+ *
+ * <p>A command that has not queued is shed only if the latency grows with the queue, because a
+ * distant server is not overloaded. Shedding by the latency alone would fail commands that can
+ * succeed, after an election or in a burst that just fits. Shedding only queued commands, by the
+ * recent latency, would see a backlog too late, and use less than the promised share of the
+ * capacity.
  */
 final class LoadShedding {
   /** A command had to queue if it spent this part of its timeout before its last attempt. */

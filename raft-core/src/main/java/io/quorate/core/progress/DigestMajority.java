@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  *       because a restart is the moment at which another release or a damaged state comes in.
  *   <li>Otherwise nothing changes. So blame outlasts the majority that has found it.
  * </ol>
+ *
+ * <p>A server that has joined counts as restarted. A voter counts as not restarted if it has kept
+ * running since a majority last agreed with it.
  */
 public final class DigestMajority {
   /** Whether a server has restarted or joined since a majority last agreed with it. */

@@ -16,6 +16,10 @@ import org.jspecify.annotations.Nullable;
  * results of idempotency keys, and a database does not get its commands again after a restart. The
  * applier applies nothing after this snapshot, or further results would be lost.
  *
+ * <p>The snapshot compacts the log, because frequent restarts would otherwise keep a snapshot from
+ * ever becoming due. A diverged or unchecked state gets no such snapshot, because a rollback needs
+ * its log.
+ *
  * <p>Design: {@code docs/design/commands.md}.
  */
 final class ShutdownSnapshot {

@@ -24,6 +24,9 @@ import java.util.function.Supplier;
  * So old entries get digests only at the pace of this server's own time. They get some, so that a
  * server whose clock is ahead, or that stays behind, is still compared.
  *
+ * <p>The distance to the commit index cannot replace the age, because a follower that catches up
+ * applies each batch as it arrives.
+ *
  * <p>Design: {@code docs/design/commands.md}.
  */
 public final class DigestScheduler {

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * the log of the present term. All lower numbers that the client still sends are ahead of it.
  *
  * <p>It is always safe to forget a number, because the oldest open command of a client names none.
+ *
+ * <p>The successors of a command that {@code validate} has refused are not passed on. If the
+ * refusal is lost, a server with another release or limit may accept the retry behind them.
  */
 final class ClientOrder {
   private static final int MAX_SESSIONS = 4096;
