@@ -46,6 +46,9 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>A restore needs room for the old and the new state. Any thread may capture.
+ *
+ * <p>A restore unpacks into {@code scratch-N}, syncs it, and renames it to {@code restored}, which
+ * decides the restore. A start finishes the switch to {@code current}.
  */
 public final class StateDirectory implements AutoCloseable {
   private static final String CURRENT = "current";

@@ -19,6 +19,10 @@ import java.util.TreeMap;
  * passes a busy log while the files keep a <i>budget</i>: eight times the busy logs, twice the
  * others, and two segments. Groups that compact in turn need up to three times their entries, and
  * the hard states can take more than small commands do.
+ *
+ * <p>A tighter bound, kept by forecasts of the live bytes, would copy the busy logs that compact
+ * next, and the copies would take as much disk as they free. A budget from the limits of the
+ * snapshot policies would allow a thousand groups 250 GiB, however little they write.
  */
 final class CleaningCutoff {
   /** No cut is worth its cost. */

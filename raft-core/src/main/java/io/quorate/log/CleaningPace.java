@@ -12,6 +12,9 @@ import io.quorate.log.files.DiskSpaceCheck;
  *   <li>if it should have ended, because the slow pace would never reach the end of a log that
  *       grows as fast as its copy.
  * </ul>
+ *
+ * <p>If the cleaner always copied at full speed, a busy group beside idle ones would lose much of
+ * its throughput.
  */
 final class CleaningPace {
   private static final int SLOW = 1;

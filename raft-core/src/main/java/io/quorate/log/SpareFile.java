@@ -17,6 +17,10 @@ import java.util.random.RandomGenerator;
  * <p>The write that finds no space uses that file up, before any group has compacted its log. But
  * only a new segment frees old ones. So a second file, the <i>rescue file</i>, waits for that
  * segment.
+ *
+ * <p>A start demands every file that the newest segment names. If a write or a start has had to use
+ * the rescue file, the log can free segments only once the disk has room for another. Copies always
+ * need 32 MiB besides their own size.
  */
 final class SpareFile {
   /** Number of times that the log measures its state while it fills a segment. */

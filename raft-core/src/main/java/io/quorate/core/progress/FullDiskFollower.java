@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * while no quorum has room. A restart forgets the wait, and the transfer must fit into the
  * consecutive terms of one leader.
  *
+ * <p>Announcing the commit in place of the snapshot would be unsafe, because the follower may lack
+ * a command's outcome.
+ *
  * <p>Design: {@code docs/design/storage.md}.
  */
 public final class FullDiskFollower {

@@ -41,6 +41,10 @@ import java.util.Map;
  *   <li>A record of a later batch follows, in the same segment or in a later one.
  *   <li>The number of the batch is not above the {@code AcknowledgedMark}.
  * </ul>
+ *
+ * <p>Some remains of a torn write cannot be recognised, so a restarted log first uses up their
+ * number with an empty, synced batch. Always starting a new segment would cost a file for each
+ * restart.
  */
 public final class LogReplay {
   private final LogFiles files;
