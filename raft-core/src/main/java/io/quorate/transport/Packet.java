@@ -19,6 +19,9 @@ import java.util.zip.CRC32C;
  * </pre>
  *
  * <p>A receiver ignores a type that it does not know, so later releases can add types.
+ *
+ * <p>The content of type 1 is a message, type 2 is a hello, and type 3 has the disk of the server
+ * that asked (8) and the secret (16).
  */
 record Packet(
     int type, GroupId group, NodeId from, NodeId to, Credentials credentials, Bytes content) {
