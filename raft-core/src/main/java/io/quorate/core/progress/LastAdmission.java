@@ -9,6 +9,10 @@ import org.jspecify.annotations.Nullable;
  * What a follower knows about its membership beyond its own log. A leader begins to replicate only
  * to a member, and its first message names the end of its log. So a configuration before that index
  * proves no removal, although a server that catches up reads many that lack it.
+ *
+ * <p>The leader's commit index would not do, because a heartbeat of an earlier release names only
+ * what the follower has. The index is not stored, because a new fact in the log would prevent a
+ * rollback.
  */
 public final class LastAdmission {
   private @Nullable NodeId leader;
