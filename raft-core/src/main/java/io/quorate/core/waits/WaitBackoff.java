@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * leader is no better. So the third leader in a row stays until there was a calm time, which
  * doubles with each replacement. The second one may be replaced, because the degraded server can
  * have won the election.
+ *
+ * <p>The calm time begins at one request timeout, and grows to at most 64.
  */
 public final class WaitBackoff {
   private static final int MAX_MOVES = 2;

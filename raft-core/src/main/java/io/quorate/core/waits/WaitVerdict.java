@@ -16,6 +16,10 @@ import io.quorate.core.api.WaitLimits;
  *
  * <p>All groups of a server share its links. A rarely used group would find the same congestion
  * much later, and at the cost of its own callers, so it adopts the verdict of another group.
+ *
+ * <p>After an entry of 64 KiB or more, a follower tolerates a slow leader for one request timeout
+ * plus the time that the entry took to arrive. A smaller command that needs ten seconds or more on
+ * each link can move the leadership.
  */
 public final class WaitVerdict {
   /** The waits of a follower as of the last flush, in nanoseconds. */
