@@ -13,6 +13,15 @@ import java.nio.channels.FileChannel;
 /**
  * The header of a snapshot's file, which identifies the group and the snapshot. After it, the file
  * contains a {@link ResumeOffset}, which is not used after the publication, and the content.
+ *
+ * <p>Sizes are in bytes:
+ *
+ * <pre>
+ * header  "QRTSNAPS" (8)  format 3 (4)  body size (4)  body  crc (4)
+ * body    group (8)  index (8)  term (8)  configuration index (8)  content size (8)
+ *         content crc (4)  time (8)  count (4)  left-out indexes (8 each)  configuration
+ * then    durable bytes of a partial file (8)  crc (4)  content
+ * </pre>
  */
 record SnapshotHeader(GroupId group, StoredSnapshot snapshot) {
   private static final SnapshotFormat FORMAT = new SnapshotFormat("QRTSNAPS", 3, "a snapshot");

@@ -14,6 +14,14 @@ import java.util.stream.LongStream;
 /**
  * The binary format of a hard state, for implementations of {@link LogStorage} that write to files.
  * The storage adds its own checksum and version.
+ *
+ * <p>Sizes are in bytes, and numbers are big-endian:
+ *
+ * <pre>
+ * term (8)  applied index (8)  disk id (8)  promise in ns (8)  failed index (8)
+ * count (4)  left-out indexes (8 each, perhaps with a mark)  cluster secret (16)
+ * fork number (8)  fork index (8)  fork term (8)  entry time (8)  vote size (1)  vote
+ * </pre>
  */
 public final class HardStateFormat {
   /** Size of a hard state without a vote and without left-out commands. */
