@@ -13,7 +13,8 @@ jobs:
   pass:
     name: ${{ matrix.pass }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 45
+    # The longest nightly pass takes about an hour on two cores.
+    timeout-minutes: ${{ (github.event_name == 'push' || github.event_name == 'pull_request') && 45 || 120 }}
     strategy:
       fail-fast: false
       matrix:
