@@ -79,6 +79,8 @@ public final class Quorate {
     } else {
       system.putIfAbsent(logger + "defaultLogLevel", "off");
     }
+    // Netty tests itself by encrypting a dummy key, and this program writes no other key store.
+    system.putIfAbsent("keystore.pkcs12.keyPbeIterationCount", "1");
     System.exit(run(args));
   }
 
