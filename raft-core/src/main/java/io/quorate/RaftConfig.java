@@ -261,8 +261,9 @@ public final class RaftConfig {
     private Builder() {}
 
     /**
-     * Sets the shortest time without a leader before this server starts an election. The actual
-     * time is random, up to twice as long. Default: 1 s.
+     * Sets the shortest time without a leader before this server starts an election. The first
+     * election follows soon after it, and each further one after a random time that is up to twice
+     * as long. Default: 1 s.
      *
      * <p>A shorter election timeout makes a failover faster. But the time must be longer than
      * several round trips, and longer than the longest pause of a server, for example for garbage

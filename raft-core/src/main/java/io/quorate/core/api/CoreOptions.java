@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * by name.
  *
  * @param electionTimeout shortest time without a leader before a server starts an election, called
- *     T. The actual time is random, from T to 2T.
+ *     T. Except for a turn, the actual time is random, from T to 2T.
  * @param heartbeatInterval longest time between two messages of a leader, below T
  * @param preVote whether a server asks if it could win before it starts an election (§9.6)
  * @param checkQuorum whether a leader steps down if it does not hear a quorum for T (§6.2)
