@@ -68,6 +68,19 @@ class ScriptIT {
   }
 
   @Test
+  void deletesOnlyItsOwnOldFolders() throws Exception {
+    Path cache = Files.createDirectory(directory.resolve("the cache"));
+    Files.setPosixFilePermissions(cache, PosixFilePermissions.fromString("rwx------"));
+    for (int i = 0; i < 7; i++) {
+      Files.createFile(Files.createDirectory(cache.resolve("classes-fall-" + i)).resolve("notes"));
+      Files.createFile(Files.createDirectory(cache.resolve("classes-map-" + i)).resolve("source"));
+    }
+    run(cache.toString());
+    assertThat(find("notes")).hasSize(7);
+    assertThat(find("source")).hasSize(5);
+  }
+
+  @Test
   void worksIfTheCacheCannotBeCreated() throws Exception {
     Path file = Files.createFile(directory.resolve("file"));
     assertThat(run(file.resolve("cache").toString())).isFalse();
