@@ -103,6 +103,12 @@ public final class MemoryLogStorage implements LogStorage {
     return disk.entries(group, from, through, maxBytes);
   }
 
+  /** Returns the most space that counts as known, so that a test runs as on a large disk. */
+  @Override
+  public long spareBytes() {
+    return Long.MAX_VALUE - 1;
+  }
+
   @Override
   public void close() {
     closed = true;

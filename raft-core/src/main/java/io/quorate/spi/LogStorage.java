@@ -102,8 +102,9 @@ public interface LogStorage extends AutoCloseable {
   /**
    * Returns by about how many bytes the log can grow before its disk is full, or
    * {@link Long#MAX_VALUE} if that is unknown. The caller asks about once a second, and puts off or
-   * slows down snapshots only while there is ample space. A storage that wraps another one should
-   * pass this method on.
+   * slows down snapshots only while there is ample space. If the space is unknown, it keeps no
+   * further entries for absent members. A storage that wraps another one should pass this method
+   * on.
    */
   default long spareBytes() {
     return Long.MAX_VALUE;

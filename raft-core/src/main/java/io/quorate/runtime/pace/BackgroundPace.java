@@ -105,7 +105,9 @@ public final class BackgroundPace {
    * 0. Most of the free space stays free, because a database of unknown size may need it.
    */
   synchronized long retainLog(long former, long wanted) {
-    long free = spareBytes.getAsLong() - 2 * snapshotBytes.get() - RESERVE_BYTES;
+    long spare = spareBytes.getAsLong();
+    // With an unknown free space, the log could not give way before the disk is full.
+    long free = spare == Long.MAX_VALUE ? 0 : spare - 2 * snapshotBytes.get() - RESERVE_BYTES;
     retainedBytes -= former;
     long granted = retainedBytes + wanted <= Math.min(MAX_RETAINED_BYTES, free / 4) ? wanted : 0;
     retainedBytes += granted;

@@ -105,9 +105,16 @@ class RetainedLogTest {
   }
 
   @Test
-  void anEndlessDiskKeepsOneGibibyteAndAClosedNodeReturnsItsShare() {
+  void aStorageThatDoesNotKnowItsFreeSpaceKeepsNothing() {
     BackgroundPace pace = new BackgroundPace(
         server.workers, new SyncMeter("a", server.workers), () -> Long.MAX_VALUE);
+    assertThat(new NodePace(pace).retainLog(1)).isFalse();
+  }
+
+  @Test
+  void aLargeDiskKeepsOneGibibyteAndAClosedNodeReturnsItsShare() {
+    BackgroundPace pace =
+        new BackgroundPace(server.workers, new SyncMeter("a", server.workers), () -> 1L << 40);
     NodePace first = new NodePace(pace);
     NodePace second = new NodePace(pace);
     assertThat(first.retainLog(600 << 20)).isTrue();
