@@ -37,8 +37,8 @@ import io.quorate.runtime.read.Watches;
  * commands. The first call of a condition is not limited in this way.
  *
  * <p>Keys are optional, because a state machine that forgets to name one leaves a watch waiting.
- * They travel through the thread, because each wrapper would have to pass on a parameter of {@code
- * readWhen} or a method of {@link StateMachine}.
+ * They travel through the thread, because each wrapper would have to pass on a parameter of
+ * {@code readWhen} or a method of {@link StateMachine}.
  */
 public final class WatchKeys {
   private WatchKeys() {}

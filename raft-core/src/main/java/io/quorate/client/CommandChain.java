@@ -29,8 +29,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>A command that waits for room can delay all threads if an attempt of that command, or of a
  *       later command of the same thread, got no answer.
  *   <li>If the session was opened before the keys were on, later commands wait for the outcome of
- *       the first command with a key, so their latency can double once. With {@code
- *       retries(false)}, each command with a key costs them a round trip while the keys are off.
+ *       the first command with a key, so their latency can double once. With
+ *       {@code retries(false)}, each command with a key costs them a round trip while the keys are
+ *       off.
  *   <li>If such a client's queued commands with keys time out in flight, the next ones can fail
  *       unsent, up to a second before their timeout.
  *   <li>If an attempt of a command that waits for the keys got no answer, at most 255 later
