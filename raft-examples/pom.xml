@@ -185,6 +185,11 @@
           <artifactId>raft-sqlite</artifactId>
           <scope>test</scope>
         </dependency>
+        <dependency>
+          <groupId>io.quorate</groupId>
+          <artifactId>raft-json</artifactId>
+          <scope>test</scope>
+        </dependency>
       </dependencies>
     </profile>
     <profile>

@@ -24,6 +24,12 @@
       <groupId>io.quorate</groupId>
       <artifactId>raft-core</artifactId>
     </dependency>
+    <!-- Only the remote callers of a TypedService use it. -->
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>raft-transport-netty</artifactId>
+      <optional>true</optional>
+    </dependency>
     <!-- Jackson 2 runs beside Jackson 3. So an upgrade of Spring Boot keeps the stored format. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

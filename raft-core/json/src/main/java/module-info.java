@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import org.jspecify.annotations.NullMarked;
 
-/** Commands, results and states as JSON; start at {@code io.quorate.json.JsonCodec}. */
+/** Commands, results and states as JSON; start at {@code io.quorate.json.TypedService}. */
 @NullMarked
 @SuppressWarnings("module") // The modules that it names are compiled after this one.
 module io.quorate.json {
@@ -10,6 +10,7 @@ module io.quorate.json {
   requires com.fasterxml.jackson.datatype.jdk8;
   requires com.fasterxml.jackson.datatype.jsr310;
   requires com.fasterxml.jackson.module.paramnames;
+  requires static io.quorate.transport.netty;
   requires org.slf4j;
 
   exports io.quorate.json;

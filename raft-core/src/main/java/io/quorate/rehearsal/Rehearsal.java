@@ -178,7 +178,8 @@ public final class Rehearsal {
 
   /**
    * Runs two releases. If one of them does not name its state machine or a codec, the names of the
-   * other one count. If neither does, both must use the Spring Boot starter.
+   * other one count. If neither does, both must use the Spring Boot starter, except that a
+   * {@code TypedStateMachine} brings its codecs.
    *
    * <p>A <em>checkpoint</em> is an entry at which the rehearsal lets both releases take a snapshot.
    * A <em>sample</em> is an example of a new command, which you give with {@code newCommand} or

@@ -15,7 +15,8 @@ import java.util.stream.Stream;
  *
  * <p>A name is {@code com.acme.Seats} for a constructor, or {@code com.acme.Seats#create} for a
  * static method or field. None of them need be public. {@code Codec#utf8}, {@code Codec#int64} and
- * {@code Codec#bytes} name the codecs of the library.
+ * {@code Codec#bytes} name the codecs of the library. A {@code TypedStateMachine} needs no names of
+ * codecs.
  *
  * <p>An application of the Spring Boot starter needs no names. The rehearsal finds the beans of its
  * state machine and its codec, and creates them without starting Spring. Their parameters can be

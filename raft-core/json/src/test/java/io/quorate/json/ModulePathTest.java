@@ -58,6 +58,23 @@ class ModulePathTest {
 
         public long digest() { return digestOfState(); }
 
+        sealed interface Command extends TypedCommand<State, Integer> {}
+        sealed interface Question extends TypedQuery<State, Integer> {}
+        record Add(String item, @Since(2) int more) implements Command {
+          public Integer apply(State state, CommandContext context) { return state.sold.merge(item, 1 + more, Integer::sum); }
+        }
+        record Size() implements Question {
+          public Integer answer(State state) { return state.sold.size(); }
+        }
+
+        static String typed() {
+          var service = TypedService.of(() -> new State(new TreeMap<>()), Command.class, Question.class);
+          try (var cluster = TestCluster.start(3, 1, service::newStateMachine, service.commandCodec())) {
+            var caller = cluster.stateMachine(cluster.leader()).caller(cluster.node(cluster.leader()));
+            return "typed " + caller.call(new Add("tea", 4)).join() + " " + caller.query(new Size()).join() + " " + cluster.checkStateMachine();
+          }
+        }
+
         public static void main(String[] arguments) {
           try {
             new Shop();
@@ -65,6 +82,7 @@ class ModulePathTest {
             System.out.println(e.getMessage());
             return;
           }
+          System.out.println(typed());
           var codec = JsonCodec.of(Sell.class);
           try (var cluster = TestCluster.start(3, 1, Shop::new, codec)) {
             cluster.propose(new Sell("tea", 0));
@@ -84,7 +102,7 @@ class ModulePathTest {
   void open() throws Exception {
     String path = compile("opens shop to com.fasterxml.jackson.databind;");
     String onClassPath = run("-cp", path, "shop.Shop");
-    assertThat(onClassPath).contains("{\"what\":\"tea\"} [] ");
+    assertThat(onClassPath).contains("{\"what\":\"tea\"} [] ", "typed 5 1 []");
     assertThat(run("-p", path, "-m", "shop/shop.Shop")).isEqualTo(onClassPath);
   }
 

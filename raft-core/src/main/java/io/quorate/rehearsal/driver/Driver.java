@@ -57,6 +57,9 @@ public final class Driver {
 
   static final int MAX_CHARS = 2000;
 
+  /** The state machine of {@code raft-json} that knows its codecs. */
+  private static final String TYPED = "io.quorate.json.TypedStateMachine";
+
   private static final int CLEANUP_MILLIS = 10_000;
   private static final int BUFFER_BYTES = 1 << 16;
 
@@ -74,15 +77,28 @@ public final class Driver {
     String results = in.readUTF();
     this.stateMachine = machine.isEmpty() ? new SpringParts() : new NamedPart(machine);
     Codec<Object> resultCodec = results.isEmpty() ? null : new NamedPart(results).codec();
-    Class<?> created = open(Slot.MAIN).machineClass();
-    if (codec.isEmpty()) {
+    Object created = open(Slot.MAIN).machine();
+    if (codec.isEmpty() && created.getClass().getName().equals(TYPED)) {
+      this.batch = ofTypedService(call(created, "service"), pulse);
+    } else if (codec.isEmpty()) {
       SpringParts spring = stateMachine instanceof SpringParts found ? found : new SpringParts();
       // Only the bean tells the type arguments of a generic class or a lambda.
-      Type type = machine.isEmpty() ? spring.machineType() : created;
+      Type type = machine.isEmpty() ? spring.machineType() : created.getClass();
       this.batch = new Batch(spring.codec(type), resultCodec, spring.commandClass(type), pulse);
     } else {
       this.batch = new Batch(new NamedPart(codec).codec(), resultCodec, null, pulse);
     }
+  }
+
+  @SuppressWarnings("unchecked") // The codecs are those of this state machine.
+  private static Batch ofTypedService(Object service, Pulse pulse) throws Exception {
+    Codec<Object> commands = (Codec<Object>) call(service, "commandCodec");
+    Codec<Object> results = (Codec<Object>) (Codec<?>) Codec.bytes();
+    return new Batch(commands, results, (Class<?>) call(service, "commandType"), pulse);
+  }
+
+  private static Object call(Object target, String method) throws ReflectiveOperationException {
+    return target.getClass().getMethod(method).invoke(target);
   }
 
   /**

@@ -71,8 +71,8 @@ final class Replica {
     return DURABLE != null && DURABLE.isAssignableFrom(type);
   }
 
-  Class<?> machineClass() {
-    return machine.getClass();
+  Object machine() {
+    return machine;
   }
 
   /** Returns how often {@code onTime} was called. */

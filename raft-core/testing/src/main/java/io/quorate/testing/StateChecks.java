@@ -6,6 +6,7 @@ import io.quorate.RaftStatus;
 import io.quorate.StateMachine;
 import io.quorate.model.NodeId;
 import io.quorate.testing.simulation.machine.JsonStateProbe;
+import io.quorate.testing.state.JsonStateMachines;
 import io.quorate.text.SafeLogger;
 import java.util.HashMap;
 import java.util.List;
@@ -18,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The checks of states that each {@link TestCluster} makes unasked. One warns of a divergence. The
  * other finds the first entry after which a server could not take a snapshot of its JSON state. The
- * server logs that at once and has a finding, and the test fails at its end.
+ * server logs that at once and has a finding, and the test fails at its end. So it does after a
+ * mistake of a typed command or query.
  */
 final class StateChecks {
   private static final SafeLogger LOG = SafeLogger.of(TestCluster.class);
@@ -38,6 +40,11 @@ final class StateChecks {
   private @Nullable AssertionError first;
 
   void onStarted(RaftNode<?, ?> node, StateMachine<?, ?> machine) {
+    JsonStateMachines.reportMistakes(machine, mistake -> {
+      if (first == null) {
+        first = new AssertionError(mistake);
+      }
+    });
     JsonStateProbe.of(machine)
         .ifPresent(probe -> servers.put(node.id(), new Monitored(node, probe)));
   }

@@ -6,6 +6,8 @@ import io.quorate.DurableStateMachine;
 import io.quorate.RaftNode;
 import io.quorate.RaftServer;
 import io.quorate.StateMachine;
+import io.quorate.json.Caller;
+import io.quorate.json.TypedStateMachine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -63,6 +65,22 @@ final class NodeRegistrar implements BeanDefinitionRegistryPostProcessor {
     node.setDestroyMethodName("close");
     node.setLazyInit(false);
     registry.registerBeanDefinition("raftNode", node);
+    if (namesOf(beans, TypedStateMachine.class).contains(machine.bean())) {
+      registry.registerBeanDefinition("raftCaller", caller(beans, machine));
+    }
+  }
+
+  @SuppressWarnings({"unchecked", "rawtypes"}) // The node was started for this state machine.
+  private static RootBeanDefinition caller(ConfigurableListableBeanFactory beans, Machine machine) {
+    RootBeanDefinition caller = new RootBeanDefinition(Caller.class);
+    caller.setTargetType(
+        ResolvableType.forClassWithGenerics(Caller.class, machine.commands().getGeneric(0)));
+    caller.setInstanceSupplier(
+        () -> beans.getBean(machine.bean(), TypedStateMachine.class).caller((RaftNode)
+            beans.getBean("raftNode")));
+    caller.setDependsOn("raftNode");
+    caller.setAttribute(BeanRegistrationAotProcessor.IGNORE_REGISTRATION_ATTRIBUTE, true);
+    return caller;
   }
 
   private static List<String> namesOf(ConfigurableListableBeanFactory beans, Class<?> type) {
@@ -97,11 +115,14 @@ final class NodeRegistrar implements BeanDefinitionRegistryPostProcessor {
         throw new IllegalStateException("a training run applies no commands");
       };
     }
-    RaftNode.Builder<C, R> node = beans
-        .getBean(RaftServer.class)
-        .node(QuorateAutoConfiguration.APPLICATION_GROUP, state, codec(beans, machine.commands()));
+    RaftServer server = beans.getBean(RaftServer.class);
+    boolean isTyped = state instanceof TypedStateMachine;
+    RaftNode.Builder<C, R> node = isTyped
+        ? (RaftNode.Builder<C, R>) typedNode(server, (TypedStateMachine<?>) state)
+        : server.node(
+            QuorateAutoConfiguration.APPLICATION_GROUP, state, codec(beans, machine.commands()));
     settings.keepKeys.ifPresent(keep -> {
-      Codec<R> results = codec(beans, machine.results());
+      Codec<R> results = isTyped ? (Codec<R>) Codec.bytes() : codec(beans, machine.results());
       settings.maxKeys.ifPresentOrElse(
           max -> node.keys(results, keep, max), () -> node.keys(results, keep));
     });
@@ -130,6 +151,12 @@ final class NodeRegistrar implements BeanDefinitionRegistryPostProcessor {
             bean.getClass(), Objects::nonNull, Class::getSuperclass)
         .anyMatch(type -> type.getName().equals(SQLITE_MACHINE));
     return isSqlite && target != null ? callable(target) : bean;
+  }
+
+  private static <S> RaftNode.Builder<?, ?> typedNode(
+      RaftServer server, TypedStateMachine<S> machine) {
+    return machine.configure(server.node(
+        QuorateAutoConfiguration.APPLICATION_GROUP, machine, machine.service().commandCodec()));
   }
 
   private static <T> Codec<T> codec(ConfigurableListableBeanFactory beans, ResolvableType type) {

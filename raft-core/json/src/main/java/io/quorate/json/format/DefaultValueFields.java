@@ -17,6 +17,7 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
 import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
 import io.quorate.json.OmitIfUnused;
+import io.quorate.json.Since;
 import java.io.IOException;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Array;
@@ -54,9 +55,9 @@ final class DefaultValueFields extends DeserializationProblemHandler {
 
   /** The starter's annotation is known by its name, because this module lacks the class. */
   private static final Set<String> MARKS =
-      Set.of(OmitIfUnused.class.getName(), "io.quorate.spring.OmitIfUnused");
+      Set.of(OmitIfUnused.class.getName(), Since.class.getName(), "io.quorate.spring.OmitIfUnused");
 
-  /** Returns whether a field has either {@code OmitIfUnused}. */
+  /** Returns whether a field has either {@code OmitIfUnused}, or {@link Since}. */
   static boolean isOmitted(Field field) {
     return Stream.of(field.getDeclaredAnnotations()).anyMatch(DefaultValueFields::isMark);
   }
@@ -153,8 +154,9 @@ final class DefaultValueFields extends DeserializationProblemHandler {
         }
         field.getMember().fixAccess(true);
         if (!isUnused(field.getMember().getValue(bean.instantiateBean(true)))) {
-          throw new IllegalArgumentException(field.getMember().getFullName()
-              + " has @OmitIfUnused, so it must start as null, 0, false or empty");
+          String mark = field.getMember().hasAnnotation(Since.class) ? "@Since" : "@OmitIfUnused";
+          throw new IllegalArgumentException(field.getMember().getFullName() + " has " + mark
+              + ", so it must start as null, 0, false or empty");
         }
       }
       return fields;

@@ -2,6 +2,7 @@
 package io.quorate.json.format;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
@@ -75,6 +76,18 @@ public final class StoredJson<T> {
     return codec(EncodeCheck.strict(frontend, values, this::read));
   }
 
+  /**
+   * Returns a codec that skips every unknown field. An old caller may get a result of a later
+   * release, and no server applies what it reads.
+   */
+  public Codec<T> resultCodec() {
+    EncodeCheck check = EncodeCheck.warning(frontend, values, this::read);
+    ObjectReader skipping = reader
+        .with(reader.getConfig().withNoProblemHandlers())
+        .without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+    return Codec.<T>serializing(value -> encode(value, check), json -> read(skipping, json));
+  }
+
   private Codec<T> codec(EncodeCheck check) {
     return Codec.<T>serializing(value -> encode(value, check), this::read);
   }
@@ -100,6 +113,10 @@ public final class StoredJson<T> {
   }
 
   T read(byte[] json) throws IOException {
+    return read(reader, json);
+  }
+
+  private T read(ObjectReader reader, byte[] json) throws IOException {
     CharBuffer text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(json));
     try (var parser = reader.createParser(text.array(), 0, UnicodeSurrogates.unescape(text))) {
       return reader.readValue(parser);
@@ -129,7 +146,20 @@ public final class StoredJson<T> {
 
   /** Returns a hash of the values in a state, which is never 0. */
   public long digest(T state) {
+    return measure(state).digest();
+  }
+
+  /** The digest of a state, and a rough size of its JSON. */
+  public record Measure(long digest, long bytes) {}
+
+  /** Returns the digest of a state together with its size. */
+  public Measure measure(T state) {
     return walking(() -> ValueDigest.of(declared, state));
+  }
+
+  /** Returns the highest {@code Since} that a value uses. */
+  public VersionMarks marksOf(T value) {
+    return walking(() -> VersionMarks.usedBy(declared, value));
   }
 
   @Nullable

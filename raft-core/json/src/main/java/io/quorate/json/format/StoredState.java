@@ -69,6 +69,11 @@ public final class StoredState<S> {
     return snapshots.capture(state, usesDigest(machine));
   }
 
+  /** Captures the state of a state machine that always has a digest. */
+  public Capture captureWithDigest(S state) {
+    return snapshots.capture(state, /* hasDigest= */ true);
+  }
+
   /** The first snapshot can come before the first digest. */
   private boolean usesDigest(StateMachine<?, ?> machine) {
     if (hasDigest == null) {

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ValueDigest {
   private static final long STEP = 0x9e3779b97f4a7c15L;
+  private static final int BYTES_PER_VALUE = 7;
 
   /** JSON has only the 0, which a release without the field ignores. */
   private static final List<Object> ZEROS =
@@ -36,17 +37,24 @@ final class ValueDigest {
   /** The objects with an identity that enclose the present value. */
   private final Set<Object> enclosing = Collections.newSetFromMap(new IdentityHashMap<>());
 
+  /** A rough size of the JSON of the values so far. */
+  private long bytes;
+
   private ValueDigest() {}
 
-  /** Returns the hash of a state, which is never 0. */
-  static long of(DeclaredType type, @Nullable Object state) {
-    return nonZero(new ValueDigest().hash(type, state));
+  /** Returns the hash of a state, which is never 0, and its size. */
+  static StoredJson.Measure of(DeclaredType type, @Nullable Object state) {
+    ValueDigest walk = new ValueDigest();
+    long hash = nonZero(walk.hash(type, state));
+    return new StoredJson.Measure(hash, walk.bytes);
   }
 
   private long hash(DeclaredType type, @Nullable Object value) {
+    bytes += BYTES_PER_VALUE;
     if (value == null) {
       return 0;
     } else if (value instanceof String text) {
+      bytes += text.length();
       return ofText(text);
     } else if (value instanceof Long || value instanceof Integer) {
       return mix(((Number) value).longValue());
@@ -66,6 +74,7 @@ final class ValueDigest {
     long sum = 0;
     for (int i = 0; i < layout.fields.size(); i++) {
       Layout.Part part = layout.fields.get(i);
+      bytes += part.field().getName().length();
       long hash = part.isBackReference() ? 0 : hash(part.type(), part.of(value));
       sum += hash == 0 ? 0 : pair(part.nameHash(), hash);
     }
@@ -77,7 +86,7 @@ final class ValueDigest {
     return switch (layout.kind) {
       case CONSTANT, OPAQUE -> ofScalar(value);
       case ENUM -> layout.constantHashes[((Enum<?>) value).ordinal()];
-      case PRIMITIVE_ARRAY -> ofPrimitives(value);
+      case PRIMITIVE_ARRAY -> countedPrimitives(value);
       case ARRAY -> inOrder(layout.elements, Layout.elementsOf(value));
       case COLLECTION ->
         // A restore turns a Set.of() in a field of the type Collection into a list.
@@ -118,6 +127,11 @@ final class ValueDigest {
       sum += pair(0, hash(type, element));
     }
     return sum;
+  }
+
+  private long countedPrimitives(Object array) {
+    bytes += (array instanceof byte[] ? 1L : BYTES_PER_VALUE) * Array.getLength(array);
+    return ofPrimitives(array);
   }
 
   private static long ofPrimitives(Object array) {

@@ -15,6 +15,7 @@ import io.quorate.testing.simulation.plan.Action;
 import io.quorate.testing.simulation.run.HookTally;
 import io.quorate.testing.simulation.run.HookTally.Use;
 import io.quorate.testing.simulation.run.Run;
+import io.quorate.testing.state.JsonStateMachines;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -59,6 +60,7 @@ public final class CheckedHooks<C, R> {
     this.supported = askVersion();
     this.digest = askDigest();
     this.isOnDisk = askLastApplied() != StateMachine.NOT_DURABLE;
+    JsonStateMachines.reportMistakes(machine, this::report);
     tally.supports(supported);
     checkLastApplied(0, 0, "in a new state machine");
   }

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.json;
+
+import static java.util.Objects.requireNonNull;
+
+/**
+ * An expected refusal of a {@link TypedCommand} or a {@link TypedQuery}, such as "not enough
+ * money". Throw it before you change the state. The caller's future fails with a copy of it.
+ *
+ * <p>A refusal travels as a result. So the servers do not vote on it, a retry with the same
+ * idempotency key gets the same refusal, and the change feed contains the command.
+ */
+public final class RefusedException extends RuntimeException {
+  private static final long serialVersionUID = 1;
+
+  private final String reason;
+
+  /** Creates a refusal. Like a result, the reason must be the same on all servers. */
+  public RefusedException(String reason) {
+    super(requireNonNull(reason, "reason"), null, true, /* writableStackTrace= */ false);
+    this.reason = reason;
+  }
+
+  /** Returns the application's reason, which is also the message. */
+  public String reason() {
+    return reason;
+  }
+}

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.json;
+
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.type.TypeFactory;
+import io.quorate.Codec;
+import io.quorate.OutcomeUnknownException;
+import io.quorate.json.format.Frontend;
+import io.quorate.json.format.StoredJson;
+import io.quorate.json.format.VersionMarks;
+import io.quorate.model.Bytes;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The bytes of the results of one type. Sessions and idempotency keys store them, so the format is
+ * permanent: the JSON of a result, {@code !} and the reason of a refusal, or {@code ?} for a result
+ * that could not be encoded. No JSON begins with these characters.
+ */
+final class Replies {
+  static final Bytes LOST = Bytes.utf8("?");
+
+  private static final Bytes REFUSAL = Bytes.utf8("!");
+
+  private final JavaType type;
+  private final Codec<@Nullable Object> codec;
+
+  Replies(Function<TypeFactory, JavaType> type) {
+    StoredJson<@Nullable Object> json = new StoredJson<>(type, Frontend.PLAIN);
+    this.type = json.type();
+    codec = json.resultCodec();
+  }
+
+  int version() {
+    return VersionMarks.declaredBy(type).version();
+  }
+
+  static Bytes of(RefusedException refusal) {
+    return Bytes.utf8("!" + refusal.reason());
+  }
+
+  @SuppressWarnings("NullAway") // JSON has a null.
+  Bytes encode(@Nullable Object result) {
+    return codec.encode(result);
+  }
+
+  /** Returns the result in a reply, or throws its refusal. */
+  @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // The record has named R.
+  <R extends @Nullable Object> R decode(Bytes reply) {
+    if (reply.equals(LOST)) {
+      throw OutcomeUnknownException.ofLostResult();
+    } else if (!reply.isEmpty() && reply.until(1).equals(REFUSAL)) {
+      throw new RefusedException(reply.from(1).toUtf8());
+    }
+    return (R) codec.decode(reply);
+  }
+}

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.json;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A query of a {@link TypedService}: a record that reads the state, and names its result.
+ *
+ * @param <S> type of the state
+ * @param <R> type of the result
+ */
+public interface TypedQuery<S, R extends @Nullable Object> {
+  /**
+   * Reads the state on one server, on the thread that applies commands. The method must not change
+   * the state, and may throw a {@link RefusedException}.
+   *
+   * @return the result, which is encoded at once. So it may be a part of the state.
+   */
+  R answer(S state);
+}

@@ -1,0 +1,234 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.json;
+
+import static java.util.Objects.requireNonNull;
+
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.type.TypeFactory;
+import io.quorate.Codec;
+import io.quorate.OutcomeUnknownException;
+import io.quorate.Query;
+import io.quorate.RaftNode;
+import io.quorate.json.format.FormatLog;
+import io.quorate.json.format.Frontend;
+import io.quorate.json.format.StoredJson;
+import io.quorate.json.format.VersionMarks;
+import io.quorate.model.Bytes;
+import io.quorate.transport.netty.RaftClient;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The description of a replicated service: its state as a plain class, and its commands and queries
+ * as records. Servers, clients and tests use the same constant.
+ *
+ * <pre>{@code
+ * class Visits {
+ *   static final TypedService<Visits> SERVICE =
+ *       TypedService.of(Visits::new, Command.class, Question.class);
+ *
+ *   long count;
+ *
+ *   sealed interface Command<R> extends TypedCommand<Visits, R> {}
+ *   sealed interface Question<R> extends TypedQuery<Visits, R> {}
+ *
+ *   record Visit() implements Command<Long> {
+ *     public Long apply(Visits visits, CommandContext context) { return ++visits.count; }
+ *   }
+ *
+ *   record Count() implements Question<Long> {
+ *     public Long answer(Visits visits) { return visits.count; }
+ *   }
+ * }
+ * }</pre>
+ *
+ * <p>Guide: <a href="{@docRoot}/../use/typed-commands.html">docs/use/typed-commands.md</a>.
+ *
+ * <p>The state follows the rules of {@link JsonStateMachine}, and the records and their results
+ * those of {@link JsonCodec}. A service is immutable, and each {@code with} method returns a copy.
+ *
+ * @param <S> type of the state
+ */
+public final class TypedService<S> {
+  final Supplier<S> empty;
+  final StoredJson<S> state;
+  final DeclaredCalls<TypedCommand<S, ?>> commands;
+  final DeclaredCalls<TypedQuery<S, ?>> queries;
+  final Settings<S> settings;
+
+  /** The only query and the only watch that the servers register. */
+  final Query<TypedQuery<S, ?>, Bytes> remoteQuery;
+
+  private final Codec<TypedCommand<S, ?>> commandCodec;
+
+  /** What the {@code with} methods set. Nothing changes it once a service has it. */
+  static final class Settings<S> {
+    int version;
+    boolean hasClients;
+
+    @Nullable
+    Duration keepKeys;
+
+    JsonSharing sharing = JsonSharing.WARN;
+    Function<S, @Nullable Instant> nextDeadline = state -> null;
+    BiConsumer<S, Instant> onTime = (state, now) -> {};
+
+    private Settings<S> copy() {
+      Settings<S> copy = new Settings<>();
+      copy.version = version;
+      copy.hasClients = hasClients;
+      copy.keepKeys = keepKeys;
+      copy.sharing = sharing;
+      copy.nextDeadline = nextDeadline;
+      copy.onTime = onTime;
+      return copy;
+    }
+  }
+
+  private TypedService(
+      Supplier<S> empty,
+      StoredJson<S> state,
+      DeclaredCalls<TypedCommand<S, ?>> commands,
+      DeclaredCalls<TypedQuery<S, ?>> queries,
+      Settings<S> settings) {
+    this.empty = empty;
+    this.state = state;
+    this.commands = commands;
+    this.queries = queries;
+    this.settings = settings;
+    commandCodec = commands.codec(settings.version);
+    remoteQuery = new Query<>("typed", queries.codec(settings.version), Codec.bytes());
+  }
+
+  /**
+   * Describes a service.
+   *
+   * @param empty creates the state of an empty log
+   * @param commands a sealed interface whose records are the commands
+   * @param queries a sealed interface whose records are the queries
+   * @throws IllegalArgumentException if the interfaces permit anything but records, do not name the
+   *     same state, or have a record that does not name its result
+   */
+  @SuppressWarnings("rawtypes") // A class literal has no type arguments.
+  public static <S> TypedService<S> of(
+      Supplier<S> empty,
+      Class<? extends TypedCommand> commands,
+      Class<? extends TypedQuery> queries) {
+    var changing = new DeclaredCalls<TypedCommand<S, ?>>(commands, TypedCommand.class);
+    var reading = new DeclaredCalls<TypedQuery<S, ?>>(queries, TypedQuery.class);
+    JavaType type = changing.stateType(TypeFactory.defaultInstance());
+    if (type.isJavaLangObject() || !type.equals(reading.stateType(TypeFactory.defaultInstance()))) {
+      throw new IllegalArgumentException(
+          commands.getName() + " and " + queries.getName() + " must name the same type of state");
+    }
+    Settings<S> settings = new Settings<>();
+    settings.version = Math.max(
+        VersionMarks.declaredBy(type).version(), Math.max(changing.version(), reading.version()));
+    StoredJson<S> state = new StoredJson<>(changing::stateType, Frontend.PLAIN);
+    return new TypedService<>(requireNonNull(empty, "empty"), state, changing, reading, settings);
+  }
+
+  private TypedService<S> with(Consumer<Settings<S>> change) {
+    Settings<S> changed = settings.copy();
+    change.accept(changed);
+    return new TypedService<>(empty, state, commands, queries, changed);
+  }
+
+  /** Gives the state timers, with the two methods of a {@link io.quorate.TimedStateMachine}. */
+  public TypedService<S> withTimers(
+      Function<S, @Nullable Instant> nextDeadline, BiConsumer<S, Instant> onTime) {
+    return with(copy -> {
+      copy.nextDeadline = requireNonNull(nextDeadline, "nextDeadline");
+      copy.onTime = requireNonNull(onTime, "onTime");
+    });
+  }
+
+  /** Switches on {@link Caller#callOnce}; see {@link RaftNode.Builder#keys(Codec, Duration)}. */
+  public TypedService<S> withIdempotencyKeys(Duration keep) {
+    return with(copy -> copy.keepKeys = requireNonNull(keep, "keep"));
+  }
+
+  /**
+   * Lets remote clients send the declared commands and queries. Without TLS, everybody who reaches
+   * the port can then also administer the cluster; see {@link RaftNode.Builder#clients}.
+   */
+  public TypedService<S> withRemoteClients() {
+    return with(copy -> copy.hasClients = true);
+  }
+
+  /**
+   * Names the version that this release supports. Use it if only the logic has changed, or if you
+   * have deleted the record with the highest {@link Since}.
+   *
+   * @throws IllegalArgumentException if a mark names a higher version
+   */
+  public TypedService<S> withVersion(int version) {
+    if (version < settings.version) {
+      throw new IllegalArgumentException(
+          "the service has version " + settings.version + " already, so it cannot have " + version);
+    }
+    return with(copy -> copy.version = version);
+  }
+
+  /** Sets what a snapshot does if an object occurs twice in the state. */
+  public TypedService<S> withSharing(JsonSharing sharing) {
+    return with(copy -> copy.sharing = requireNonNull(sharing, "sharing"));
+  }
+
+  /**
+   * Returns a state machine with an empty state, for one start of one server.
+   *
+   * @throws IllegalArgumentException if JSON cannot restore the empty state
+   */
+  public TypedStateMachine<S> newStateMachine() {
+    return new TypedStateMachine<>(this);
+  }
+
+  /** Returns the builder of a remote client. It needs {@code raft-transport-netty}. */
+  @SuppressWarnings("exports") // The transport is optional.
+  public RaftClient.Builder<TypedCommand<S, ?>, Bytes> clientBuilder(String clusterId) {
+    return RaftClient.builder(clusterId, commandCodec, Codec.bytes());
+  }
+
+  /** Returns a caller that uses a client from {@link #clientBuilder}. You close the client. */
+  @SuppressWarnings("exports")
+  public Caller<S> caller(RaftClient<TypedCommand<S, ?>, Bytes> client) {
+    return new Caller<>(this, new Route.Remote<>(requireNonNull(client), remoteQuery), null);
+  }
+
+  /**
+   * Returns the codec of the commands, for a {@code TestCluster} or a {@code RaftServer}. That of
+   * the results is {@link Codec#bytes}.
+   */
+  public Codec<TypedCommand<S, ?>> commandCodec() {
+    return commandCodec;
+  }
+
+  /** Returns the sealed interface of the commands. */
+  public Class<?> commandType() {
+    return commands.root;
+  }
+
+  /**
+   * Returns the result of a command that was proposed without a {@link Caller}, such as by a leader
+   * service.
+   *
+   * @throws RefusedException if the command was refused
+   * @throws OutcomeUnknownException that {@linkplain OutcomeUnknownException#isHandled is handled},
+   *     if the command was applied, but its result could not be encoded or decoded
+   */
+  public <R extends @Nullable Object> R resultOf(TypedCommand<S, R> command, Bytes reply) {
+    Replies replies = commands.repliesOf(command);
+    try {
+      return replies.decode(reply);
+    } catch (IllegalArgumentException e) {
+      FormatLog.onLostResult(command.getClass(), e);
+      throw OutcomeUnknownException.ofLostResult();
+    }
+  }
+}

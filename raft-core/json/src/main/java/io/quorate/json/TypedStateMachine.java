@@ -1,0 +1,194 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.json;
+
+import static java.util.Objects.requireNonNull;
+
+import io.quorate.Codec;
+import io.quorate.Entry;
+import io.quorate.RaftNode;
+import io.quorate.TimedStateMachine;
+import io.quorate.json.format.FormatLog;
+import io.quorate.json.format.PacedDigest;
+import io.quorate.json.format.StoredState;
+import io.quorate.model.Bytes;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One server's replica of a {@link TypedService}, with snapshots and digests.
+ *
+ * <pre>{@code
+ * var machine = Ledger.SERVICE.newStateMachine();
+ * var node = machine.nodeBuilder().transport(transport).dataDirectory(data).seeds(seeds).start();
+ * Caller<Ledger> bank = machine.caller(node);
+ * }</pre>
+ *
+ * <p>With the Spring Boot starter, declare it as a bean, and inject its {@link Caller}.
+ *
+ * @param <S> type of the state
+ */
+public final class TypedStateMachine<S> implements TimedStateMachine<TypedCommand<S, ?>, Bytes> {
+  private final TypedService<S> service;
+  private final StoredState<S> stored;
+  private final PacedDigest<S> digest;
+  private final MistakeCheck<S> check;
+  private S state;
+
+  TypedStateMachine(TypedService<S> service) {
+    this.service = service;
+    Class<?> type = service.state.type().getRawClass();
+    S empty = service.empty.get();
+    if (!type.isInstance(empty)) {
+      throw new IllegalArgumentException("the commands need a state of " + type);
+    }
+    stored = new StoredState<>(service.state, empty, service.settings.sharing, type);
+    state = stored.start(type.getName());
+    digest = new PacedDigest<>(service.state);
+    check = new MistakeCheck<>(service.state, service.settings.version);
+  }
+
+  /** Returns the service of this replica. */
+  public TypedService<S> service() {
+    return service;
+  }
+
+  /** Returns the builder of a server for this replica, which lacks only what any server needs. */
+  public RaftNode.Builder<TypedCommand<S, ?>, Bytes> nodeBuilder() {
+    return configure(RaftNode.builder(this, service.commandCodec()));
+  }
+
+  /**
+   * Gives the service's settings to a builder that has this state machine, such as that of
+   * {@link io.quorate.RaftServer#node}, and returns the builder. From then on, a state of more than
+   * about 4 MB of JSON computes its digest only every 30 seconds.
+   */
+  public RaftNode.Builder<TypedCommand<S, ?>, Bytes> configure(
+      RaftNode.Builder<TypedCommand<S, ?>, Bytes> node) {
+    digest.pace();
+    if (service.settings.keepKeys != null) {
+      node.keys(Codec.bytes(), service.settings.keepKeys);
+    }
+    if (service.settings.hasClients) {
+      node.clients(Codec.bytes());
+    }
+    return node.query(service.remoteQuery, this::answer)
+        .watch(service.remoteQuery, this::answerIfPresent);
+  }
+
+  /** Returns a caller that uses a node, which must be the node of this very state machine. */
+  public Caller<S> caller(RaftNode<TypedCommand<S, ?>, Bytes> node) {
+    return new Caller<>(service, new Route.Local<>(requireNonNull(node, "node"), this), null);
+  }
+
+  /** The test tools call this method by reflection. */
+  void reportMistakesTo(Consumer<String> mistakes) {
+    check.reportTo(mistakes);
+  }
+
+  @Override
+  public void validate(TypedCommand<S, ?> command) {
+    command.validate();
+  }
+
+  @Override
+  public Bytes apply(Entry<TypedCommand<S, ?>> entry) {
+    TypedCommand<S, ?> command = entry.command();
+    Replies replies = service.commands.repliesOf(command);
+    service.commands.requireSupport(command, entry.version());
+    digest.onChange(entry.time());
+    long before = check.before(state);
+    Object result;
+    try {
+      result =
+          command.apply(state, CommandContext.of(entry.index(), entry.time(), entry.version()));
+    } catch (RefusedException e) {
+      check.requireUnchanged(before, state, command, "before it refuses");
+      return Replies.of(e);
+    } catch (RuntimeException e) {
+      check.requireUnchanged(before, state, command, "before it throws");
+      throw e;
+    }
+    check.requireReadable(before, state, command, entry.version());
+    try {
+      return replies.encode(result);
+    } catch (RuntimeException | StackOverflowError e) {
+      // The change has happened, so the command must not fail.
+      FormatLog.onLostResult(command.getClass(), e);
+      check.report(command, "has a result that cannot be encoded: " + e.getMessage());
+      return Replies.LOST;
+    }
+  }
+
+  Bytes answer(TypedQuery<S, ?> query) {
+    return reply(query, /* isWatch= */ false).orElseThrow();
+  }
+
+  Optional<Bytes> answerIfPresent(TypedQuery<S, ?> query) {
+    return reply(query, /* isWatch= */ true);
+  }
+
+  private Optional<Bytes> reply(TypedQuery<S, ?> query, boolean isWatch) {
+    long before = check.before(state);
+    try {
+      Object result = query.answer(state);
+      return isWatch && Optional.empty().equals(result)
+          ? Optional.empty()
+          : Optional.of(service.queries.repliesOf(query).encode(result));
+    } catch (RefusedException e) {
+      return Optional.of(Replies.of(e));
+    } finally {
+      check.requireUnchanged(before, state, query, "although it is a query");
+    }
+  }
+
+  @Override
+  public int version() {
+    return service.settings.version;
+  }
+
+  @Override
+  public @Nullable Instant nextDeadline() {
+    Instant own = service.settings.nextDeadline.apply(state);
+    return isDigestFirst(own) ? digest.deadline() : own;
+  }
+
+  private boolean isDigestFirst(@Nullable Instant own) {
+    Instant ofDigest = digest.deadline();
+    return ofDigest != null && (own == null || ofDigest.isBefore(own));
+  }
+
+  /**
+   * Serves only the earlier of the two deadlines, because the library calls again for the other
+   * one. So the application gets the same calls on a server whose digest has no deadline.
+   */
+  @Override
+  public void onTime(Instant now) {
+    Instant own = service.settings.nextDeadline.apply(state);
+    boolean isOwn = own != null && !isDigestFirst(own);
+    digest.onTime(now);
+    if (isOwn) {
+      digest.onChange(now);
+      service.settings.onTime.accept(state, now);
+    }
+  }
+
+  @Override
+  public long digest() {
+    return digest.of(state);
+  }
+
+  @Override
+  public Capture snapshot() {
+    return stored.captureWithDigest(state);
+  }
+
+  @Override
+  public void restore(InputStream in) throws IOException {
+    digest.onRestored();
+    stored.restore(in, restored -> state = restored);
+  }
+}

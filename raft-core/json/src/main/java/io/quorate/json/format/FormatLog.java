@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.json.format;
+
+import io.quorate.json.TypedService;
+import io.quorate.spi.LogLimit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The warnings of a {@link TypedService}. */
+public final class FormatLog {
+  private static final Logger LOG = LoggerFactory.getLogger(TypedService.class);
+  private static final LogLimit LOST_RESULTS = new LogLimit();
+
+  private FormatLog() {}
+
+  /** Says why the caller of an applied command gets no result. */
+  public static void onLostResult(Class<?> command, Throwable cause) {
+    LOST_RESULTS.log(end -> LOG.warn(
+        "{} was applied, but JSON cannot carry its result{}", command.getName(), end, cause));
+  }
+
+  static void onOutgrown(Class<?> state, long bytes) {
+    LOG.warn(
+        "{} has about {} MB as JSON, and has outgrown JSON snapshots: each one stalls the commands,"
+            + " and needs many times that size in the heap. Keep such a state in raft-sqlite; see"
+            + " docs/use/sqlite.md",
+        state.getName(),
+        bytes / 1_000_000);
+  }
+}

@@ -1,0 +1,312 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.json;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.Codec;
+import io.quorate.CommandFailedException;
+import io.quorate.Entry;
+import io.quorate.OutcomeUnknownException;
+import io.quorate.ReadConsistency;
+import io.quorate.model.Bytes;
+import io.quorate.model.NodeId;
+import io.quorate.testing.Simulation;
+import io.quorate.testing.TestCluster;
+import io.quorate.testing.Workload;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** A queue of jobs, with one command or query for each usual mistake. */
+class TypedServiceTest {
+  private static final TypedService<Jobs> SERVICE =
+      TypedService.of(Jobs::new, Command.class, Question.class);
+
+  static final class Jobs {
+    final List<String> waiting = new ArrayList<>();
+    TreeSet<String> done = new TreeSet<>();
+  }
+
+  sealed interface Command<R extends @Nullable Object> extends TypedCommand<Jobs, R> {}
+
+  sealed interface Question<R> extends TypedQuery<Jobs, R> {}
+
+  record Submit(String job) implements Command<List<String>> {
+    @Override
+    public void validate() {
+      if (job.isEmpty()) {
+        throw new IllegalArgumentException("a job needs a name");
+      }
+    }
+
+    @Override
+    public List<String> apply(Jobs jobs, CommandContext context) {
+      jobs.waiting.add(job);
+      return jobs.waiting;
+    }
+  }
+
+  record Finish() implements Command<@Nullable Void> {
+    @Override
+    public @Nullable Void apply(Jobs jobs, CommandContext context) {
+      if (jobs.waiting.isEmpty()) {
+        throw new RefusedException("no job");
+      }
+      jobs.done.add(jobs.waiting.remove(0));
+      return null;
+    }
+  }
+
+  record FailLate(boolean refuses) implements Command<Long> {
+    @Override
+    public Long apply(Jobs jobs, CommandContext context) {
+      jobs.waiting.add("late");
+      throw refuses ? new RefusedException("late") : new IllegalStateException("late");
+    }
+  }
+
+  record Reverse() implements Command<Long> {
+    @Override
+    public Long apply(Jobs jobs, CommandContext context) {
+      jobs.done = new TreeSet<>(Comparator.reverseOrder());
+      return context.index();
+    }
+  }
+
+  static final class Ring {
+    final List<Ring> next = new ArrayList<>();
+  }
+
+  record Cyclic() implements Command<Ring> {
+    @Override
+    public Ring apply(Jobs jobs, CommandContext context) {
+      jobs.waiting.add("cyclic");
+      Ring ring = new Ring();
+      ring.next.add(ring);
+      return ring;
+    }
+  }
+
+  record Waiting() implements Question<List<String>> {
+    @Override
+    public List<String> answer(Jobs jobs) {
+      return jobs.waiting;
+    }
+  }
+
+  record FirstDone() implements Question<Optional<String>> {
+    @Override
+    public Optional<String> answer(Jobs jobs) {
+      return jobs.done.stream().findFirst();
+    }
+  }
+
+  record Take() implements Question<String> {
+    @Override
+    public String answer(Jobs jobs) {
+      return jobs.waiting.remove(0);
+    }
+  }
+
+  private static void run(
+      BiConsumer<TestCluster<TypedCommand<Jobs, ?>, Bytes, TypedStateMachine<Jobs>>, Caller<Jobs>>
+          test) {
+    try (var cluster = TestCluster.start(3, 1, SERVICE::newStateMachine, SERVICE.commandCodec())) {
+      cluster.keys(Codec.bytes(), Duration.ofHours(1));
+      NodeId id = cluster.leader();
+      test.accept(cluster, cluster.stateMachine(id).caller(cluster.node(id)));
+    }
+  }
+
+  @Test
+  void aResultSharesNothingWithTheState() {
+    run((cluster, jobs) -> {
+      List<String> first = jobs.call(new Submit("a")).join();
+      jobs.query(new Waiting()).join().clear();
+      assertThat(jobs.call(new Submit("b")).join()).containsExactly("a", "b");
+      assertThat(first).containsExactly("a");
+      assertThat(jobs.call(new Finish()).join()).isNull();
+      assertThat(jobs.query(new Waiting(), ReadConsistency.LOCAL).join()).containsExactly("b");
+      assertThat(cluster.await(cluster.node(cluster.leader()).changes(1)).entries())
+          .map(entry -> (Object) entry.command())
+          .containsExactly(new Submit("a"), new Submit("b"), new Finish());
+      assertThat(cluster.checkStateMachine()).isEmpty();
+    });
+  }
+
+  @Test
+  void aRefusalNeedsNoVoteAndStaysWithItsKey() {
+    run((cluster, jobs) -> {
+      assertThat(jobs.callOnce("key", new Finish())
+              .handle((none, failure) -> failure)
+              .join())
+          .isInstanceOfSatisfying(
+              RefusedException.class, refusal -> assertThat(refusal.reason()).isEqualTo("no job"));
+      jobs.call(new Submit("b")).join();
+      assertThatThrownBy(() -> cluster.await(jobs.callOnce("key", new Finish())))
+          .hasMessage("no job");
+      assertThat(jobs.query(new Waiting()).join()).containsExactly("b");
+      // The change feed omits a command that a vote has failed.
+      assertThat(cluster.await(cluster.node(cluster.leader()).changes(1)).entries())
+          .map(entry -> (Object) entry.command())
+          .containsExactly(new Finish(), new Submit("b"));
+    });
+  }
+
+  @Test
+  void aWatchEndsWithItsResultOrItsTime() {
+    run((cluster, jobs) -> {
+      assertThat(jobs.watchUntilPresent(new FirstDone(), Duration.ofSeconds(1)).join())
+          .isEmpty();
+      var watch = jobs.watchUntilPresent(new FirstDone(), Duration.ofSeconds(30));
+      jobs.call(new Submit("a")).join();
+      assertThat(watch).isNotDone();
+      jobs.call(new Finish()).join();
+      assertThat(watch.join()).contains("a");
+    });
+  }
+
+  @Test
+  void aCallerHasItsOwnTimeout() {
+    run((cluster, jobs) -> {
+      cluster.isolate(cluster.leader());
+      var hasty = jobs.withTimeout(Duration.ofMillis(50));
+      var calls = List.of(
+          hasty.call(new Finish()),
+          hasty.callOnce("key", new Finish()),
+          hasty.query(new Waiting()));
+      var patient = jobs.call(new Finish());
+      cluster.advance(Duration.ofMillis(200));
+      assertThat(calls).allMatch(call -> call.isCompletedExceptionally());
+      assertThat(patient).isNotDone();
+    });
+  }
+
+  @Test
+  void malformedAndUndeclaredCallsStayOutOfTheLog() {
+    run((cluster, jobs) -> {
+      assertThatThrownBy(() -> cluster.await(jobs.call(new Submit(""))))
+          .isInstanceOf(CommandFailedException.class)
+          .hasMessageContaining("a job needs a name");
+      assertThatThrownBy(() -> cluster.await(jobs.call((state, context) -> 1)))
+          .isInstanceOf(CommandFailedException.class)
+          .hasMessageContaining("is no " + Command.class.getName());
+      assertThatIllegalArgumentException().isThrownBy(() -> jobs.query(state -> 1));
+    });
+    for (String json : List.of(
+        "{\"@type\":\"Waiting\"}", "{\"@type\":\"java.io.File\"}", "{}", "", "v2:", "null")) {
+      assertThatThrownBy(() -> SERVICE.commandCodec().decode(Bytes.utf8(json)))
+          .isInstanceOf(RuntimeException.class);
+    }
+    assertThatIllegalArgumentException()
+        .isThrownBy(
+            () -> SERVICE.remoteQuery.question().decode(Bytes.utf8("{\"@type\":\"Finish\"}")));
+  }
+
+  private static void assertReported(
+      String text, BiConsumer<TestCluster<?, ?, ?>, Caller<Jobs>> test) {
+    assertThatThrownBy(() -> run(test::accept))
+        .isInstanceOf(AssertionError.class)
+        .hasMessageContaining(text);
+  }
+
+  @Test
+  void theUsualMistakesFailTheTestUnasked() {
+    assertReported(
+        "FailLate changes the state before it refuses",
+        (cluster, jobs) ->
+            jobs.call(new FailLate(true)).exceptionally(failure -> 0L).join());
+    assertReported(
+        "FailLate changes the state before it throws",
+        (cluster, jobs) ->
+            jobs.call(new FailLate(false)).exceptionally(failure -> 0L).join());
+    assertReported("Take changes the state although it is a query", (cluster, jobs) -> {
+      jobs.call(new Submit("a")).join();
+      jobs.query(new Take()).join();
+    });
+    assertReported(
+        "can take no snapshot", (cluster, jobs) -> jobs.call(new Reverse()).join());
+  }
+
+  @Test
+  void aResultThatCannotBeEncodedDoesNotFailItsCommand() {
+    assertReported("Cyclic has a result that cannot be encoded", (cluster, jobs) -> {
+      assertThatThrownBy(() -> cluster.await(jobs.call(new Cyclic())))
+          .isInstanceOfSatisfying(
+              OutcomeUnknownException.class,
+              lost -> assertThat(lost.isHandled()).isTrue());
+      assertThat(jobs.query(new Waiting()).join()).containsExactly("cyclic");
+    });
+    assertThatThrownBy(() -> SERVICE.resultOf(new Reverse(), Bytes.utf8("[]")))
+        .isInstanceOf(OutcomeUnknownException.class);
+  }
+
+  @Test
+  void theSimulationReportsAMistakeToo() {
+    var workload = new Workload<TypedCommand<Jobs, ?>, Bytes, TypedStateMachine<Jobs>>() {
+      @Override
+      public TypedStateMachine<Jobs> stateMachine() {
+        return SERVICE.newStateMachine();
+      }
+
+      @Override
+      public Codec<TypedCommand<Jobs, ?>> codec() {
+        return SERVICE.commandCodec();
+      }
+
+      @Override
+      public TypedCommand<Jobs, ?> command(RandomGenerator random, long number) {
+        return new FailLate(true);
+      }
+    };
+    assertThat(
+            Simulation.of(workload).nodes(3).seeds(1, 1).run().failures().get(0).what())
+        .contains("FailLate changes the state before it refuses");
+  }
+
+  @Test
+  void theBytesOfRepliesAreFrozen() {
+    var machine = SERVICE.newStateMachine();
+    assertThat(List.<TypedCommand<Jobs, ?>>of(
+            new Finish(), new Submit("a"), new Finish(), new Cyclic()))
+        .map(command -> machine.apply(new Entry<>(1, 1, command)).toUtf8())
+        .containsExactly("!no job", "[\"a\"]", "null", "?");
+    assertThat(SERVICE.remoteQuery.name()).isEqualTo("typed");
+  }
+
+  sealed interface Untyped extends TypedCommand<Jobs, Object> {}
+
+  record Anything() implements Untyped {
+    @Override
+    public Object apply(Jobs jobs, CommandContext context) {
+      return jobs;
+    }
+  }
+
+  sealed interface Leaky extends TypedCommand<Jobs, Long> {}
+
+  non-sealed interface Open extends Leaky {}
+
+  @Test
+  void aWrongDeclarationFailsAtOnce() {
+    assertThatThrownBy(() -> TypedService.of(Jobs::new, Untyped.class, Question.class))
+        .hasMessageEndingWith("Anything must name the type of its result");
+    assertThatThrownBy(() -> TypedService.of(Jobs::new, Leaky.class, Question.class))
+        .hasMessageEndingWith("Open must be a record or a sealed interface");
+    assertThatThrownBy(() -> TypedService.of(Jobs::new, Submit.class, Question.class))
+        .hasMessageEndingWith("Submit must be a sealed interface");
+    assertThatThrownBy(() -> TypedService.of(Jobs::new, Command.class, SinceTest.Question.class))
+        .hasMessageEndingWith("must name the same type of state");
+    assertThatThrownBy(TypedService.of(Ring::new, Command.class, Question.class)::newStateMachine)
+        .hasMessageContaining("the commands need a state of");
+  }
+}

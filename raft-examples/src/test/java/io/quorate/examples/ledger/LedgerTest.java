@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.examples.ledger;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.Codec;
+import io.quorate.examples.CodeBlocks;
+import io.quorate.examples.ledger.Ledger.Balance;
+import io.quorate.examples.ledger.Ledger.Hold;
+import io.quorate.examples.ledger.Ledger.Moved;
+import io.quorate.examples.ledger.Ledger.Open;
+import io.quorate.examples.ledger.Ledger.Transfer;
+import io.quorate.json.TypedCommand;
+import io.quorate.json.TypedStateMachine;
+import io.quorate.model.Bytes;
+import io.quorate.model.NodeId;
+import io.quorate.testing.Simulation;
+import io.quorate.testing.TestCluster;
+import io.quorate.testing.Workload;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Test;
+
+/** The code of the guide. {@code -Dledger.seeds=100} runs a longer simulation. */
+class LedgerTest {
+  static final String GUIDE = "docs/use/typed-commands.md";
+  static final String SOURCES = "src/test/java/io/quorate/examples/ledger/";
+
+  @Test
+  void aHoldExpires() {
+    var service = Ledger.SERVICE;
+    try (var cluster = TestCluster.start(3, 42, service::newStateMachine, service.commandCodec())) {
+      cluster.keys(Codec.bytes(), Duration.ofHours(1)); // only for callOnce
+      NodeId id = cluster.leader();
+      var bank = cluster.stateMachine(id).caller(cluster.node(id));
+      bank.call(new Open("ann", 100)).join();
+      bank.call(new Open("bob", 0)).join();
+      bank.call(new Hold("ann", 80, Duration.ofDays(30))).join();
+      assertThatThrownBy(() -> cluster.await(bank.call(new Transfer("ann", "bob", 70))))
+          .hasMessage("not enough money");
+
+      cluster.skip(Duration.ofDays(31));
+      assertThat(bank.callOnce("order-1", new Transfer("ann", "bob", 70)).join())
+          .isEqualTo(new Moved(30, 70));
+      assertThat(bank.query(new Balance("bob")).join()).isEqualTo(70);
+      assertThat(cluster.checkStateMachine()).isEmpty();
+    }
+  }
+
+  private record Customers()
+      implements Workload<TypedCommand<Ledger, ?>, Bytes, TypedStateMachine<Ledger>> {
+    @Override
+    public TypedStateMachine<Ledger> stateMachine() {
+      return Ledger.SERVICE.newStateMachine();
+    }
+
+    @Override
+    public Codec<TypedCommand<Ledger, ?>> codec() {
+      return Ledger.SERVICE.commandCodec();
+    }
+
+    @Override
+    public TypedCommand<Ledger, ?> command(RandomGenerator random, long number) {
+      String account = "a" + random.nextInt(4);
+      long cents = random.nextLong(60);
+      return switch (random.nextInt(4)) {
+        case 0 -> new Open(account, 100);
+        case 1 -> new Hold(account, cents, Duration.ofMillis(random.nextLong(2000)));
+        default -> new Transfer(account, "a" + random.nextInt(4), cents);
+      };
+    }
+  }
+
+  @Test
+  void theSimulationFindsNothing() {
+    var report =
+        Simulation.of(new Customers()).seeds(1, Long.getLong("ledger.seeds", 3)).run();
+    System.out.println(report);
+    report.requireNoFailures();
+  }
+
+  @Test
+  void theGuideShowsThisCode() throws IOException {
+    StringBuilder code = new StringBuilder();
+    for (String name : List.of("Ledger", "LedgerServer", "LedgerTest", "LedgerUpgradeTest")) {
+      code.append(
+          CodeBlocks.codeOf(SOURCES + name + ".java").replaceAll("@Override|@Nullable", ""));
+    }
+    assertThat(CodeBlocks.shownBy(GUIDE))
+        .filteredOn(block -> !block.contains("@Since")) // SecondRelease compiles that one.
+        .hasSizeGreaterThan(3)
+        .allSatisfy(
+            block -> assertThat(code).containsIgnoringWhitespaces(block.replaceFirst("}\n$", "")));
+  }
+}
