@@ -30,8 +30,8 @@ final class DeclaredCalls<T> {
   private static final String HOW_TO_RAISE = "Upgrade all servers, and then raise the version with"
       + " \"quorate version %1$d\" or change(c -> c.version(%1$d))";
 
-  private static final Pattern PREFIX = Pattern.compile("v(\\d{1,9}):");
-  private static final int MAX_PREFIX_BYTES = 11;
+  private static final Pattern PREFIX = Pattern.compile("v(\\d{1,10}):");
+  private static final int MAX_PREFIX_BYTES = 12;
 
   final Class<?> root;
   private final Class<?> kind;
@@ -113,7 +113,10 @@ final class DeclaredCalls<T> {
         call -> {
           Replies unused = repliesOf(call);
           Bytes bytes = plain.encode(call);
-          int needed = marked > 1 ? json.marksOf(call).version() : 1;
+          // A new server looks for marks in its copy, where a field of the type Object has none.
+          int needed = marked > 1 && json.marksOf(call).version() > 1
+              ? json.marksOf(plain.decode(bytes)).version()
+              : 1;
           return needed > 1 ? Bytes.utf8("v" + needed + ":" + bytes.toUtf8()) : bytes;
         },
         bytes -> requireNonNull(plain.decode(withoutPrefix(bytes, supported)), "null is no call"));
@@ -125,7 +128,7 @@ final class DeclaredCalls<T> {
     if (!prefix.lookingAt()) {
       return bytes;
     }
-    int needed = Integer.parseInt(prefix.group(1));
+    long needed = Long.parseLong(prefix.group(1));
     if (needed > supported) {
       throw new IllegalArgumentException("the call needs version " + needed
           + ", but this release supports version " + supported + ". "

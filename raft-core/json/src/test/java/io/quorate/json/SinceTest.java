@@ -4,8 +4,12 @@ package io.quorate.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.quorate.Entry;
+import io.quorate.json.format.StoredJson;
 import io.quorate.json.format.VersionMarks;
 import io.quorate.model.Bytes;
 import java.io.ByteArrayInputStream;
@@ -76,6 +80,13 @@ class SinceTest {
     }
   }
 
+  record Tag(Object value) implements Command<Long> {
+    @Override
+    public Long apply(Shop shop, CommandContext context) {
+      return shop.orders;
+    }
+  }
+
   record Orders() implements Question<Long> {
     @Override
     public Long answer(Shop shop) {
@@ -115,6 +126,32 @@ class SinceTest {
     assertNeeds(3, "Speed.EXPRESS", order(new Cash(), Speed.EXPRESS, Optional.of(5)));
     assertNeeds(4, "Card", order(new Card(), Speed.NORMAL, Optional.empty()));
     assertNeeds(5, "Reset", new Reset());
+  }
+
+  /** The servers get a string, in which a new one finds no mark. So an old one must apply it. */
+  @Test
+  void aMarkThatJsonDropsIsNoReasonForAnOldServerToRefuse() {
+    Bytes bytes = SERVICE.commandCodec().encode(new Tag(Speed.EXPRESS));
+    SERVICE.newStateMachine().apply(at(1, SERVICE.commandCodec().decode(bytes)));
+    assertThat(SERVICE.commands.codec(1).decode(bytes)).isEqualTo(new Tag("EXPRESS"));
+  }
+
+  sealed interface Dated extends TypedCommand<Shop, Long> {}
+
+  @Since(Integer.MAX_VALUE)
+  record Latest() implements Dated {
+    @Override
+    public Long apply(Shop shop, CommandContext context) {
+      return 0L;
+    }
+  }
+
+  @Test
+  void aVersionMayHaveTenDigits() {
+    var codec = TypedService.of(Shop::new, Dated.class, Question.class).commandCodec();
+    assertThat(codec.decode(codec.encode(new Latest()))).isEqualTo(new Latest());
+    assertThatThrownBy(() -> codec.decode(Bytes.utf8("v9999999999:{}")))
+        .hasMessageContaining("needs version 9999999999");
   }
 
   @Test
@@ -178,6 +215,50 @@ class SinceTest {
     assertThat(declaredBy(Nested.class)).isEqualTo(3);
     assertThatThrownBy(() -> declaredBy(First.class)).hasMessageContaining("First.count");
     assertThatThrownBy(() -> declaredBy(Marked.class)).hasMessageContaining("Marked");
+  }
+
+  interface Shape {}
+
+  record Circle(@Since(2) long radius) implements Shape {}
+
+  record Listed(
+      @JsonTypeInfo(use = JsonTypeInfo.Id.NAME) @JsonSubTypes(@JsonSubTypes.Type(Circle.class))
+      Shape shape) {}
+
+  record Single(@JsonDeserialize(as = Circle.class) Shape shape) {}
+
+  record Several(@JsonDeserialize(contentAs = Circle.class) List<Shape> shapes) {}
+
+  @JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
+  @JsonSubTypes(@JsonSubTypes.Type(Dog.class))
+  interface Animal {}
+
+  interface Pet extends Animal {}
+
+  @Since(2)
+  record Dog() implements Pet {}
+
+  @Test
+  void aMarkCountsInAClassThatOnlyAnAnnotationNames() {
+    assertThat(List.of(Listed.class, Single.class, Several.class, Pet.class))
+        .map(SinceTest::declaredBy)
+        .containsExactly(2, 2, 2, 2);
+  }
+
+  @Since(2)
+  abstract static sealed class Voucher {}
+
+  static final class Gift extends Voucher {}
+
+  @Since(2)
+  static sealed class Coupon {}
+
+  static final class Rebate extends Coupon {}
+
+  @Test
+  void theMarkOfAClassCountsForItsSubclasses() {
+    assertThat(StoredJson.of(Voucher.class).marksOf(new Gift()).version()).isEqualTo(2);
+    assertThat(StoredJson.of(Coupon.class).marksOf(new Rebate()).version()).isEqualTo(2);
   }
 
   static final class Limits {

@@ -3,7 +3,9 @@ package io.quorate.json.format;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.type.TypeFactory;
+import com.fasterxml.jackson.databind.util.ClassUtil;
 import io.quorate.json.Since;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
@@ -87,14 +89,25 @@ public final class VersionMarks {
     for (Field field : Layout.storedFields(raw)) {
       note(field);
       scan(types.constructType(field.getGenericType()), seen);
+      namedBy(field).forEach(named -> scan(types.constructType(named), seen));
     }
     Stream.ofNullable(type.getSuperClass()).forEach(parent -> scan(parent, seen));
     Stream.concat(
             Stream.ofNullable(raw.getPermittedSubclasses()).flatMap(Stream::of),
-            Stream.ofNullable(raw.getAnnotation(JsonSubTypes.class))
-                .flatMap(subtypes -> Stream.of(subtypes.value()))
-                .map(JsonSubTypes.Type::value))
+            ClassUtil.findRawSuperTypes(raw, Object.class, /* addClassItself= */ true).stream()
+                .flatMap(VersionMarks::namedBy)
+                .filter(raw::isAssignableFrom))
         .forEach(subtype -> scan(types.constructType(subtype), seen));
+  }
+
+  /** Returns the classes that Jackson's annotations let a field or a type have. */
+  private static Stream<Class<?>> namedBy(AnnotatedElement element) {
+    return Stream.concat(
+        Stream.ofNullable(element.getAnnotation(JsonSubTypes.class))
+            .flatMap(subtypes -> Stream.of(subtypes.value()))
+            .map(JsonSubTypes.Type::value),
+        Stream.ofNullable(element.getAnnotation(JsonDeserialize.class))
+            .flatMap(read -> Stream.of(read.as(), read.keyAs(), read.contentAs())));
   }
 
   private void visit(DeclaredType type, @Nullable Object value) {
@@ -105,7 +118,9 @@ public final class VersionMarks {
     if (layout.hasIdentity && !visited.add(value)) {
       return;
     }
-    note(layout.type);
+    for (Class<?> each = layout.type; each != null; each = each.getSuperclass()) {
+      note(each);
+    }
     switch (layout.kind) {
       case ENUM -> visitConstant((Enum<?>) value);
       case ARRAY, COLLECTION, REFERENCE ->
@@ -129,7 +144,6 @@ public final class VersionMarks {
   }
 
   private void visitConstant(Enum<?> constant) {
-    note(constant.getDeclaringClass());
     try {
       note(constant.getDeclaringClass().getField(constant.name()));
     } catch (NoSuchFieldException e) {
