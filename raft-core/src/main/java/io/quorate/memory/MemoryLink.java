@@ -23,9 +23,14 @@ final class MemoryLink {
   private static final long MAX_WAITING_BYTES = 32 << 20;
   private static final int MESSAGE_BYTES = 64;
 
+  /**
+   * Keeps the size, because weighing needs memory, and a delivery that fails would end the link.
+   */
+  private record Waiting(Message message, long bytes) {}
+
   private final Executor deliverer;
   private final Transport.Receiver target;
-  private final Queue<Message> waiting = new ConcurrentLinkedQueue<>();
+  private final Queue<Waiting> waiting = new ConcurrentLinkedQueue<>();
   private final AtomicInteger waitingMessages = new AtomicInteger();
   private final AtomicLong waitingBytes = new AtomicLong();
   private final ReentrantLock delivering = new ReentrantLock();
@@ -39,13 +44,18 @@ final class MemoryLink {
   }
 
   void send(Message message) {
-    long bytes = bytes(message);
+    long bytes = MESSAGE_BYTES + message.weight();
     long total = waitingBytes.addAndGet(bytes);
     if (total > MAX_WAITING_BYTES && total > bytes) {
       waitingBytes.addAndGet(-bytes);
       return;
     }
-    waiting.add(message);
+    try {
+      waiting.add(new Waiting(message, bytes));
+    } catch (OutOfMemoryError e) {
+      waitingBytes.addAndGet(-bytes);
+      throw e;
+    }
     if (waitingMessages.getAndIncrement() == 0) {
       try {
         deliverer.execute(delivery);
@@ -61,17 +71,17 @@ final class MemoryLink {
    */
   private void dropWaiting() {
     do {
-      waitingBytes.addAndGet(-bytes(waiting.remove()));
+      waitingBytes.addAndGet(-waiting.remove().bytes);
     } while (waitingMessages.decrementAndGet() != 0);
   }
 
   /** Delivers all waiting messages, whatever the receiver throws. Otherwise the link would end. */
   private void deliverWaiting() {
     do {
-      Message message = waiting.remove();
-      waitingBytes.addAndGet(-bytes(message));
+      Waiting next = waiting.remove();
+      waitingBytes.addAndGet(-next.bytes);
       try {
-        deliver(message);
+        deliver(next.message);
       } catch (Throwable e) {
         report(e);
       }
@@ -104,9 +114,5 @@ final class MemoryLink {
   void awaitDelivery() {
     delivering.lock();
     delivering.unlock();
-  }
-
-  private static long bytes(Message message) {
-    return MESSAGE_BYTES + message.weight();
   }
 }
