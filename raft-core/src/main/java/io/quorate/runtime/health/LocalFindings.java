@@ -254,7 +254,8 @@ final class LocalFindings {
   /**
    * Returns the finding of a node whose work waits too long for an unknown reason, or null.
    *
-   * @param isCatchingUp whether the node is expected to lack entries, as after its start
+   * @param isCatchingUp whether the node is expected to lack entries, as after its start. That does
+   *     not hide the waits of its callers.
    */
   @Nullable
   Finding waiting(CoreStatus status, ServiceMonitor.Assessment verdict, boolean isCatchingUp) {
@@ -272,7 +273,8 @@ final class LocalFindings {
           shared);
     } else if (status.diskFull()
         || (verdict.forCommit() == 0
-            && (isCatchingUp || verdict.equals(ServiceMonitor.Assessment.SERVING)))) {
+            && ((isCatchingUp && verdict.ofRequests() == 0)
+                || verdict.equals(ServiceMonitor.Assessment.SERVING)))) {
       return null;
     }
     String problem = " has lately been too slow, and is not ready yet";
