@@ -238,6 +238,27 @@ class GrayFaultsTest {
     assertThat(GrayMain.run(System.out::println, "41324", "41993").failures()).isEmpty();
   }
 
+  @Test
+  @Tag("slow")
+  @DisplayName("a leader whose links fill slowly is replaced once its commits reach 2 s")
+  void slowlyFillingLink() {
+    assertThat(GrayMain.run(System.out::println, "111", "311").failures()).isEmpty();
+  }
+
+  @Test
+  @Tag("slow")
+  @DisplayName("a replaced leader may be ready again as soon as its links have drained")
+  void drainedLink() {
+    assertThat(GrayMain.run(System.out::println, "1029").failures()).isEmpty();
+  }
+
+  @Test
+  @Tag("slow")
+  @DisplayName("a server that catches up reports that its callers wait")
+  void waitsWhileCatchingUp() {
+    assertThat(GrayMain.run(System.out::println, "600027").failures()).isEmpty();
+  }
+
   @ParameterizedTest
   @Tag("thorough")
   @EnumSource(GrayPlan.Leaders.class)

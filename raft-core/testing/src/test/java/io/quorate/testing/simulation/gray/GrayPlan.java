@@ -92,9 +92,25 @@ record GrayPlan(
     // A client with a longer timeout would not wait for it, but send a second attempt.
     boolean roams = calls.timeout.toSeconds() < 3 && random.nextInt(4) == 0;
     GrayPlan called = plan.with(roams ? Routing.ROAMING : plan.load.routing, calls);
-    return plan.fault.kind() == Kind.SLOW_DISK && random.nextBoolean()
-        ? called.withUnevenDisks(random)
-        : called;
+    if (plan.fault.kind() == Kind.SLOW_DISK && random.nextBoolean()) {
+      return called.withUnevenDisks(random);
+    }
+    boolean hasThinLeader = plan.fault.kind() == Kind.THIN_LINK
+        && plan.fault.target() == Target.LEADER
+        && plan.fault.direction() != Direction.IN;
+    return hasThinLeader && random.nextInt(3) == 1 ? called.withSlowlyFillingLink(random) : called;
+  }
+
+  /**
+   * Links that carry most of the load keep the leader's commits between 2 and 5 s for a long time.
+   * Callers with short timeouts fail meanwhile, so the followers must act at the lower limit.
+   */
+  private GrayPlan withSlowlyFillingLink(SplittableRandom random) {
+    Load steady = new Load(load.routing, 5, 0, between(random, 40_000, 60_000), 1);
+    long bytesPerSecond = steady.perSecond * steady.commandBytes * between(random, 78, 90) / 100L;
+    GrayFault thin = new GrayFault(fault.kind(), bytesPerSecond, fault.target(), fault.direction());
+    Calls impatient = new Calls(Duration.ofMillis(between(random, 1_000, 2_000)), calls.isRemote);
+    return new GrayPlan(seed, thin, shape, steady, impatient, seconds, episodes);
   }
 
   /**

@@ -5,6 +5,7 @@ import io.quorate.Codec;
 import io.quorate.Health;
 import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
+import io.quorate.SnapshotPolicy;
 import io.quorate.StateMachine;
 import io.quorate.core.api.CoreOptions;
 import io.quorate.model.Bytes;
@@ -135,15 +136,18 @@ final class GrayServer implements AutoCloseable {
       return entry.index();
     };
     ClusterConfiguration members = ClusterConfiguration.ofVoters(voters);
+    // Without a store, a snapshot that becomes due would be a finding for the rest of the run.
+    RaftConfig config =
+        setup.config.toBuilder().snapshots(SnapshotPolicy.ON_DEMAND).build();
     NodeSettings<Bytes, Long> settings = new NodeSettings<>(
         new GroupId(nodes.size()),
         new Application<>(machine, Codec.bytes(), CLIENTS, setup.keys == Keys.UNUSED ? null : KEYS),
-        setup.config,
+        config,
         setup.keys == Keys.LATE ? new StartMode.Bootstrap(members) : new StartMode.Seeds(members),
         List.of(),
         Collections.emptyNavigableMap());
     CoreOptions options =
-        NodeStarter.coreOptions(setup.config).with(changed -> changed.quiescence = !isForOneNode);
+        NodeStarter.coreOptions(config).with(changed -> changed.quiescence = !isForOneNode);
     nodes.add(NodeStarter.start(runtime, settings, options, random.split(), CoreObserver.NONE));
   }
 

@@ -41,10 +41,17 @@ record LesserSlowness(Episode episode) {
 
   /** Returns whether the sick server may be ready at this probe, although its callers fail. */
   boolean excuses(Probe probe) {
+    int now = number(probe);
+    // A server is ready again when its work no longer waits, so it has answered the earlier steps.
+    int first = IntStream.rangeClosed(Math.max(0, now - WINDOW + 1), now)
+        .filter(earlier -> !episode.probes().get(earlier).isReady(sick()))
+        .map(out -> out + 1)
+        .max()
+        .orElse(now - WINDOW + 1);
     return hasShortTimeouts()
         && IntStream.range(0, episode.plan().shape().groups())
-            .noneMatch(group ->
-                hadSlowStep(number(probe) - WINDOW, group) && hadSlowStep(number(probe), group));
+            .noneMatch(group -> hadSlowStep(now - 2 * WINDOW + 1, now - WINDOW, group)
+                && hadSlowStep(first, now, group));
   }
 
   private boolean hasShortTimeouts() {
@@ -58,12 +65,12 @@ record LesserSlowness(Episode episode) {
         : 0;
   }
 
-  /** Returns whether a step of the sick server was too slow in the window up to this probe. */
-  private boolean hadSlowStep(int last, int group) {
+  /** Returns whether a step of the sick server was too slow at one of these probes. */
+  private boolean hadSlowStep(int first, int last, int group) {
     ToLongFunction<Probe> committed = own(group, RaftStatus::commitIndex);
     ToLongFunction<Probe> committedAnywhere =
         probe -> probe.statuses(group).mapToLong(RaftStatus::commitIndex).max().orElseThrow();
-    return IntStream.rangeClosed(last - WINDOW + 1, last)
+    return IntStream.rangeClosed(first, last)
         .anyMatch(probe -> commitsTooSlowly(probe, group)
             || isTooSlow(probe, committed, own(group, RaftStatus::lastApplied))
             || waits(probe, LASTING, committedAnywhere, committed));

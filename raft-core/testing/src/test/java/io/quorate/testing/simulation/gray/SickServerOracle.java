@@ -84,8 +84,6 @@ record SickServerOracle(Episode episode, NodeId sick, List<Request> own) {
           "the sick server is up to 10 s late, on a link too thin for heartbeats");
     } else if (reports(probe, "not-serving") && awaitsFirstAnswer(probe)) {
       return Verdict.excused("the sick server only reports, while heartbeats delay all answers");
-    } else if (reports(probe, "degraded") && hasDrained(probe)) {
-      return Verdict.excused("the sick server only reports short timeouts on a drained link");
     } else if (new LesserSlowness(episode).excuses(probe)) {
       return Verdict.excused("short timeouts fail on a server whose steps are within their limits");
     }
@@ -108,22 +106,6 @@ record SickServerOracle(Episode episode, NodeId sick, List<Request> own) {
         && fault.direction() == GrayFault.Direction.BOTH
         && overload > 1
         && probe.at() - episode.begin() < Episode.SOON + overload * overload * Episode.TIMEOUT / 5;
-  }
-
-  /**
-   * Returns whether a command needs longer on the link than its caller waits, but under a second,
-   * while the link has no lasting queue: reads pass it in time, and the server is ready again.
-   */
-  private boolean hasDrained(Probe probe) {
-    double nanos = 1e9 * episode.plan().load().commandBytes() / episode.fault().amount();
-    Share reads = Share.of(
-        own, request -> request.isRead() && Math.abs(request.at() - probe.at()) < Episode.TIMEOUT);
-    return episode.fault().kind() == GrayFault.Kind.THIN_LINK
-        && nanos > episode.plan().calls().timeout().toNanos()
-        && nanos < 1e9
-        && reads.all() >= MIN_REQUESTS / 2
-        && !reads.isBelow(FAILING_PERCENT)
-        && episode.probes().stream().anyMatch(old -> old.at() < probe.at() && !old.isReady(sick));
   }
 
   private boolean isOutWithinTimeout(Probe probe) {
