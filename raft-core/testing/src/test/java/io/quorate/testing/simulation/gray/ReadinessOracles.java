@@ -45,7 +45,7 @@ final class ReadinessOracles {
           }
           Matcher cause = KNOWN_CAUSE.matcher(reason);
           verdict = verdict.and(
-              cause.find() && isBorneOut(probe, reason)
+              cause.find() && isBorneOut(episode, probe, reason)
                   ? Verdict.excused(
                       "not ready for a known cause: " + cause.group().replaceAll(" of n.", ""))
                   : Verdict.failed(
@@ -57,12 +57,16 @@ final class ReadinessOracles {
   }
 
   /** Returns whether the reason names a known cause, and the server's status shows that cause. */
-  private static boolean isBorneOut(Probe probe, String reason) {
+  private static boolean isBorneOut(Episode episode, Probe probe, String reason) {
     Predicate<RaftStatus> shows = status -> true;
     if (reason.contains("waits for a leader")) {
       shows = status -> status.leader() == null;
     } else if (reason.contains("the state machine")) {
-      shows = status -> status.lastApplied() < status.commitIndex();
+      // A state machine can also hang in a query, which no index shows.
+      boolean hangs = episode.fault().kind() == GrayFault.Kind.HUNG_MACHINE
+          && episode.fault().isShared();
+      shows = status -> status.lastApplied() < status.commitIndex()
+          || (hangs && reason.contains("makes no progress"));
     }
     return KNOWN_CAUSE.matcher(reason).find()
         && probe.reports().values().stream()
@@ -118,7 +122,7 @@ final class ReadinessOracles {
     long since = episode.begin();
     for (Probe probe : episode.probes()) {
       List<String> reasons = probe.reasons();
-      Predicate<String> isKnown = reason -> isBorneOut(probe, reason);
+      Predicate<String> isKnown = reason -> isBorneOut(episode, probe, reason);
       if (reasons.size() < probe.reports().size() || reasons.stream().allMatch(isKnown)) {
         since = probe.at();
       }
