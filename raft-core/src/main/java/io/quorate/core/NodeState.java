@@ -12,6 +12,7 @@ import io.quorate.core.log.ProtocolViolation;
 import io.quorate.core.log.RaftLog;
 import io.quorate.core.progress.FullDiskFollower;
 import io.quorate.core.progress.LastAdmission;
+import io.quorate.core.quorum.Succession;
 import io.quorate.message.Message;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;
@@ -405,7 +406,9 @@ final class NodeState {
   }
 
   private long turn() {
-    return earliestElection + succession.delayOf(self, configuration().voters(), options);
+    return earliestElection
+        + succession.delayOf(
+            self, configuration().voters(), options.electionTimeout(), options.heartbeatInterval());
   }
 
   /** Returns whether this server waits for its turn, or asks for pre-votes in it. */

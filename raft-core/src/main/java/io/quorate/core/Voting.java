@@ -4,6 +4,7 @@ package io.quorate.core;
 import io.quorate.core.Role.Follower;
 import io.quorate.core.Role.Leader;
 import io.quorate.core.Role.PreCandidate;
+import io.quorate.core.quorum.Succession;
 import io.quorate.message.PreVote;
 import io.quorate.message.PreVoteResponse;
 import io.quorate.message.RequestVote;

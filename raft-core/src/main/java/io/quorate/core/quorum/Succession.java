@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.core;
+package io.quorate.core.quorum;
 
-import io.quorate.core.api.CoreOptions;
 import io.quorate.model.NodeId;
 import java.util.List;
 
@@ -11,9 +10,9 @@ import java.util.List;
  *
  * @param rotation a number that all voters agree on, and that differs between groups and terms
  */
-record Succession(NodeId leader, long rotation) {
+public record Succession(NodeId leader, long rotation) {
   /** Returns a voter's turn, from 0. Fibonacci hashing spreads the groups over the voters. */
-  int turnOf(NodeId voter, List<NodeId> voters) {
+  public int turnOf(NodeId voter, List<NodeId> voters) {
     int gap = voters.indexOf(leader);
     int place = voters.indexOf(voter) - (gap >= 0 && gap < voters.indexOf(voter) ? 1 : 0);
     int size = Math.max(1, voters.size() - (gap >= 0 ? 1 : 0));
@@ -25,9 +24,9 @@ record Succession(NodeId leader, long rotation) {
    * Returns the wait for a voter's turn. All turns fit in the shortest wait for a preferred voter.
    * The first one waits a little too, so that the others have also noticed the loss.
    */
-  long delayOf(NodeId voter, List<NodeId> voters, CoreOptions options) {
-    long share = options.electionTimeout() / 4 / Math.max(1, voters.size());
-    long step = Math.min(options.heartbeatInterval(), share);
+  public long delayOf(NodeId voter, List<NodeId> voters, long electionTimeout, long heartbeat) {
+    long share = electionTimeout / 4 / Math.max(1, voters.size());
+    long step = Math.min(heartbeat, share);
     return step / 10 + turnOf(voter, voters) * step;
   }
 }
