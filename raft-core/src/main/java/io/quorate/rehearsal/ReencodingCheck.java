@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class ReencodingCheck {
   private static final String ADVICE = "Keep the bytes of a command as they were while it uses"
       + " nothing new, for example by omitting an unused field. With the starter's JSON, annotate a"
-      + " new field with @OmitIfUnused.";
+      + " new field with @OmitIfUnused. With typed commands, annotate it with @Since.";
 
   private final ReleasePair stage;
   private final Results results;

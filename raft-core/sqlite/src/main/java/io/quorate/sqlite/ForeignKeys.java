@@ -125,7 +125,7 @@ final class ForeignKeys {
 
   private String advice() {
     return isDeferred
-        ? ", and their ON DELETE action would change them. Rebuild that table too, and drop it first"
+        ? ", and their ON DELETE action would change them. Rebuild that table too, let its copy reference the copy of the parent, and drop it first"
         : ". To rebuild a table, begin with PRAGMA defer_foreign_keys = ON";
   }
 }
