@@ -83,7 +83,9 @@ final class GrayRun implements SimulatedNetwork.Observer {
                     Stream.concat(earlier.probes().stream(), earlier.recovery().stream())),
             during.stream())
         .toList();
-    long limit = now() + ReadinessOracles.recoveryNanos(before);
+    // A slow batch that has begun keeps its length, so such a fault ends up to one batch later.
+    long rest = plan.fault().kind() == GrayFault.Kind.SLOW_CPU ? plan.fault().nanos() : 0;
+    long limit = now() + rest + ReadinessOracles.recoveryNanos(before);
     List<Probe> probes = new ArrayList<>();
     long restlessAt = now();
     while (now() < limit && now() - restlessAt < HEALTHY_PROBES * Episode.PROBE_INTERVAL) {
