@@ -67,14 +67,14 @@ spec:
             capabilities: {drop: [ALL]}
             readOnlyRootFilesystem: true
           resources:
-            requests: {memory: 1Gi}
+            requests: {cpu: 500m, memory: 1Gi}
             limits: {memory: 1Gi}
           command:
             - java
             - -XX:+ExitOnOutOfMemoryError
             - -XX:MaxRAMPercentage=50
             - -jar
-            - /app/quorate.jar
+            - /usr/local/bin/quorate.jar
           args:
             - server
             - /etc/quorate/locks.properties

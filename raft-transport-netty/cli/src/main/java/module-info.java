@@ -11,6 +11,7 @@ module quorate.cli {
   requires info.picocli;
   requires static io.quorate.structures;
   requires io.quorate.transport.netty;
+  requires jdk.unsupported;
   requires static jdk.httpserver;
   requires static org.jspecify;
 
@@ -28,6 +29,8 @@ module quorate.cli {
   opens io.quorate.cli.console to
       info.picocli;
   opens io.quorate.cli.directory to
+      info.picocli;
+  opens io.quorate.cli.lock to
       info.picocli;
   opens io.quorate.cli.map to
       info.picocli;

@@ -4,6 +4,7 @@ package io.quorate.examples.manual;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.Quorate;
+import io.quorate.cli.lock.LockRunCommand;
 import io.quorate.cli.map.MapCommand;
 import io.quorate.cli.server.ServerCommand;
 import io.quorate.examples.counter.CounterMain;
@@ -45,6 +46,7 @@ class CommandNamesTest {
     CommandLine program = new CommandLine(Quorate.class)
         .addSubcommand(MapCommand.class)
         .addSubcommand(ServerCommand.class);
+    program.getSubcommands().get("lock").addSubcommand(LockRunCommand.class);
     requireAll("(?:^quorate|quorate\\.jar) ([^|;&>]+)", words -> accepts(program, words));
   }
 
@@ -64,6 +66,8 @@ class CommandNamesTest {
       CommandLine subcommand = command.getSubcommands().get(word);
       if (isValue) {
         isValue = false;
+      } else if (word.equals("--")) {
+        break;
       } else if (word.startsWith("--")) {
         var option = command.getCommandSpec().findOption(word.replaceFirst("=.*", ""));
         if (option == null) {

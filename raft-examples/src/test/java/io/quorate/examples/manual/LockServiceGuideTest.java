@@ -57,7 +57,8 @@ class LockServiceGuideTest {
     assertThat(directory.resolve("restored")).hasContent("4711");
     assertThat(directory.resolve("output"))
         .content()
-        .contains(find("```text\n([^`]*)", GUIDE.file()));
+        .contains(find("```text\n([^`]*)", GUIDE.file()))
+        .containsPattern("my token is \\d+");
   }
 
   @Test

@@ -12,17 +12,18 @@ import io.quorate.cli.cluster.TransferCommand;
 import io.quorate.cli.cluster.UiCommand;
 import io.quorate.cli.cluster.VersionCommand;
 import io.quorate.cli.console.ArgumentConverters;
-import io.quorate.cli.console.Json;
 import io.quorate.cli.console.Output;
 import io.quorate.cli.console.UsageException;
 import io.quorate.cli.directory.LogCommand;
 import io.quorate.cli.directory.RehearseCommand;
+import io.quorate.cli.lock.LockRunCommand;
 import io.quorate.cli.map.MapCommand;
 import io.quorate.cli.recovery.BackupCommand;
 import io.quorate.cli.recovery.ForceConfigurationCommand;
 import io.quorate.cli.recovery.RestoreCommand;
 import io.quorate.cli.server.ServerCommand;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Properties;
@@ -73,7 +74,7 @@ public final class Quorate {
     // switch off the log of an application that has this jar on its class path.
     Properties system = System.getProperties();
     String logger = "org.slf4j.simpleLogger.";
-    if (isCommand("server", args)) {
+    if (isCommand(args, "server")) {
       system.putIfAbsent(logger + "showDateTime", "true");
       system.putIfAbsent(logger + "dateTimeFormat", "yyyy-MM-dd'T'HH:mm:ss.SSSXXX");
     } else {
@@ -89,12 +90,13 @@ public final class Quorate {
    * own program.
    */
   public static int run(String... args) {
-    // A key or a value that begins with "@" must not be replaced by the content of a file.
-    return commandLine().setExpandAtFiles(!isCommand("map", args)).execute(args);
+    // A key, a value or a program's argument must not be replaced by the content of a file.
+    boolean takesData = isCommand(args, "map") || isCommand(args, "lock", "run");
+    return commandLine().setExpandAtFiles(!takesData).execute(args);
   }
 
-  private static boolean isCommand(String name, String[] args) {
-    return args.length > 0 && args[0].equals(name);
+  private static boolean isCommand(String[] args, String... words) {
+    return Arrays.equals(Arrays.copyOf(args, words.length), words);
   }
 
   /** Returns a parser for these arguments, or for any arguments if there are none. */
@@ -105,6 +107,10 @@ public final class Quorate {
     if (all == null) {
       all = new CommandLine(new Quorate());
       optional.forEach(all::addSubcommand);
+    }
+    CommandLine lock = all.getSubcommands().get("lock");
+    if (lock != null && !optional.isEmpty()) {
+      lock.addSubcommand(LockRunCommand.class);
     }
     return ArgumentConverters.register(all)
         .setParameterExceptionHandler(Quorate::printWrongUsage)
@@ -121,7 +127,7 @@ public final class Quorate {
     Collections.addAll(commands, program.subcommands());
     commands.remove(GenerateCompletion.class);
     for (Class<?> command : commands) {
-      if (isCommand(command.getAnnotation(Command.class).name(), args)) {
+      if (isCommand(args, command.getAnnotation(Command.class).name())) {
         CommandSpec root = CommandSpec.create();
         root.updateCommandAttributes(program, CommandLine.defaultFactory());
         return new CommandLine(root.mixinStandardHelpOptions(true)).addSubcommand(command);
@@ -150,16 +156,13 @@ public final class Quorate {
         parsed.expandedArgs(),
         Output.reasonOf(thrown)
             + (command.getCommand() instanceof ServerCommand ? "" : TlsOptions.adviceAfter(thrown)),
-        thrown instanceof UsageException ? 2 : 1);
+        thrown instanceof UsageException ? 2 : command.getCommandSpec().exitCodeOnExecutionException());
   }
 
   /** Looks for the option itself, because the parser may have stopped before it. */
   private static int printError(CommandLine command, List<String> args, String reason, int code) {
-    if (args.contains("--json")) {
-      command.getOut().println(Json.of(Output.error(reason, code)));
-      command.getOut().flush();
-    }
-    command.getErr().println(command.getCommandSpec().qualifiedName() + ": " + reason);
+    boolean asJson = args.stream().takeWhile(word -> !word.equals("--")).anyMatch("--json"::equals);
+    Output.printError(command, asJson, reason, code);
     return code;
   }
 }

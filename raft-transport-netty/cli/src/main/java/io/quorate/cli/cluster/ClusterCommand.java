@@ -172,6 +172,19 @@ public abstract class ClusterCommand implements Callable<Integer> {
     return Waits.join(reports);
   }
 
+  /**
+   * Waits for the first answer to a client of the structures, and explains a wrong group. It then
+   * closes the tool's own client, which must not keep a connection that is reserved for operators.
+   */
+  public final void awaitFirstAnswer(RaftClient<Bytes, Bytes> client, CompletableFuture<?> answer)
+      throws InterruptedException {
+    if (!Waits.await(answer, TimeUnit.SECONDS.toNanos(1))) {
+      var unused = reports(client);
+    }
+    var unused = Waits.join(answer);
+    client.close();
+  }
+
   /** Returns the {@link #reports}, and warns if a change would leave out groups by default. */
   final List<ServerReport> reportsBeforeChange(RaftClient<Bytes, Bytes> client) {
     if (isGroupNamed()) {

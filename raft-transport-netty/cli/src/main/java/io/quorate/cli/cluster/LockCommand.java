@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
 /** The commands {@code lock list} and {@code lock release}. */
 @Command(
     name = "lock",
-    description = "Shows and releases the locks in the group of the structures.",
+    description = "Takes, shows and releases the locks in the group of the structures.",
     subcommands = {LockCommand.ListHolders.class, LockCommand.Release.class})
 public final class LockCommand {
   private LockCommand() {}

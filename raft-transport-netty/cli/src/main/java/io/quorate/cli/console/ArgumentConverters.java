@@ -127,6 +127,18 @@ public final class ArgumentConverters {
     }
   }
 
+  /** A time of up to a year. A number without a unit means seconds. */
+  public static final class Time implements ITypeConverter<Duration> {
+    @Override
+    public Duration convert(String text) throws Exception {
+      Duration time = by(typed -> Parse.duration(typed, ChronoUnit.SECONDS)).convert(text);
+      if (time.isNegative() || time.compareTo(Duration.ofDays(365)) > 0) {
+        throw new TypeConversionException("the time must be from 0 to 365d");
+      }
+      return time;
+    }
+  }
+
   /** The address of one server. */
   public static final class Address implements ITypeConverter<String> {
     @Override

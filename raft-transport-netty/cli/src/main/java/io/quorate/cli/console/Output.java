@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
+import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -40,6 +41,15 @@ public final class Output {
   /** Returns the JSON of a failure. */
   public static Map<String, ?> error(String reason, int exitCode) {
     return new TreeMap<>(Map.of("error", reason, "exitCode", exitCode));
+  }
+
+  /** Prints why a command has failed, and for a script also the JSON of the failure. */
+  public static void printError(CommandLine command, boolean asJson, String reason, int exitCode) {
+    if (asJson) {
+      command.getOut().println(Json.of(error(reason, exitCode)));
+      command.getOut().flush();
+    }
+    command.getErr().println(command.getCommandSpec().qualifiedName() + ": " + reason);
   }
 
   /**

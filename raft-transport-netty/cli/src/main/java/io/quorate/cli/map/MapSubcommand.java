@@ -3,6 +3,7 @@ package io.quorate.cli.map;
 
 import io.quorate.Codec;
 import io.quorate.cli.cluster.ClusterCommand;
+import io.quorate.cli.cluster.GroupOne;
 import io.quorate.cli.console.Output;
 import io.quorate.cli.console.UsageException;
 import io.quorate.concurrent.Waits;
@@ -26,7 +27,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** A command for one map, which uses the cluster as any client of the structures does. */
-@Command(defaultValueProvider = MapSubcommand.GroupOne.class)
+@Command(defaultValueProvider = GroupOne.class)
 abstract class MapSubcommand extends ClusterCommand {
   @Parameters(index = "0", paramLabel = "MAP", description = "Name of the map.")
   private String name;
@@ -37,15 +38,6 @@ abstract class MapSubcommand extends ClusterCommand {
           "Read \\xNN in an argument as a byte and \\\\ as a backslash, as list shows them.")
   private boolean isEscaped;
 
-  static final class GroupOne implements IDefaultValueProvider {
-    @Override
-    public @Nullable String defaultValue(ArgSpec argument) {
-      return argument instanceof OptionSpec option && option.longestName().equals("--group")
-          ? "1"
-          : null;
-    }
-  }
-
   /** Runs the command, and returns its exit code. */
   abstract int runOn(ReplicatedMap<Bytes> map, Structures structures) throws Exception;
 
@@ -54,12 +46,7 @@ abstract class MapSubcommand extends ClusterCommand {
     try (Structures structures = RemoteStructures.connect(cluster(), this::configure)) {
       ReplicatedMap<Bytes> map = structures.map(text(name), Codec.bytes());
       // A watch would wait silently for a wrong group or address.
-      CompletableFuture<?> probe = map.getAsync("-");
-      if (!Waits.await(probe, TimeUnit.SECONDS.toNanos(1))) {
-        var unused = reports(client); // It explains a wrong group.
-      }
-      var unused = Waits.join(probe);
-      client.close(); // A watch must not keep a connection that is reserved for operators.
+      awaitFirstAnswer(client, map.getAsync("-"));
       return runOn(map, structures);
     } catch (IllegalArgumentException e) {
       throw new UsageException(Output.reasonOf(e));

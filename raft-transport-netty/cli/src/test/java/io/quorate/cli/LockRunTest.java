@@ -1,0 +1,306 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.cli;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.RaftServer;
+import io.quorate.fixtures.Await;
+import io.quorate.fixtures.ChildProcess;
+import io.quorate.fixtures.Jvm;
+import io.quorate.fixtures.Steady;
+import io.quorate.fixtures.proxy.TcpProxy;
+import io.quorate.model.NodeId;
+import io.quorate.structures.FencedLock;
+import io.quorate.structures.LeasedLock;
+import io.quorate.structures.LockHandle;
+import io.quorate.structures.Structures;
+import io.quorate.transport.netty.NettyTransport;
+import io.quorate.transport.netty.loopback.LoopbackPorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The command {@code lock run}, as a process where its streams, locale or signals matter. */
+@Timeout(120)
+@Tag("slow")
+@EnabledOnOs(OS.LINUX)
+class LockRunTest {
+  private static final int PORT = LoopbackPorts.reserve();
+
+  /** A shell that obeys SIGTERM, and a child that only notes it. Both end within two minutes. */
+  private static final String STUBBORN_CHILD = """
+      cd "$0"
+      sh -c 'trap "touch warned" TERM; echo $$ > new; mv new child
+             while [ -e child ] && [ $((i += 1)) -lt 1200 ]; do sleep 0.1; done' 2>/dev/null &
+      wait
+      """;
+
+  private static TcpProxy proxy;
+  private static RaftServer server;
+  private static Structures structures;
+
+  @TempDir
+  private Path directory;
+
+  private String name;
+  private LeasedLock lock;
+
+  @BeforeAll
+  static void start(@TempDir Path data) throws IOException {
+    NodeId id = NodeId.of("n1");
+    proxy = TcpProxy.to(PORT);
+    server = RaftServer.builder()
+        // A client that learned the server's own address would bypass the proxy.
+        .transport(NettyTransport.builder("test", id)
+            .listen("127.0.0.1:" + PORT)
+            .advertise(proxy.address())
+            .build())
+        .dataDirectory(data)
+        .config(Steady.ALONE)
+        .start();
+    structures =
+        Structures.builder().clients().start(server, 1, node -> node.bootstrap(List.of(id)));
+  }
+
+  @AfterAll
+  static void stop() {
+    structures.close();
+    server.close();
+    proxy.close();
+  }
+
+  @BeforeEach
+  void chooseALock() {
+    proxy.set(TcpProxy.State.OPEN);
+    name = directory.toString();
+    lock = structures.leasedLock(name);
+  }
+
+  @Test
+  void theProgramGetsItsArgumentsItsStreamsAndTheToken() throws Exception {
+    String file = "@" + Files.writeString(directory.resolve("file"), "expanded");
+    String script = "printf '[%s]' \"$@\" $QUORATE_FENCING_TOKEN >&2; cat; exit 3";
+    List<String> odd = List.of("", "a b", "--", "-h", "--json", "\"q\"", "${x}", "*", "@@", file);
+    List<String> words = words("--", "sh", "-c", script, "sh");
+    words.addAll(odd);
+    try (ChildProcess tool = start(process(words))) {
+      long token = Await.value(lock::getHolder, held -> held.isPresent()).get().fence();
+      tool.send("input");
+      tool.closeInput();
+
+      assertThat(tool.awaitExit(Await.LIMIT)).isEqualTo(3);
+      assertThat(tool.output()).isEqualTo("[" + String.join("][", odd) + "][" + token + "]input\n");
+      assertThat(lock.getHolder()).isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @Tag("thorough")
+  @CsvSource({"C, \\303\\266, 2", "C.UTF-8, \\366, 2", "C.UTF-8, \\303\\266, 0", "C, o, 0"})
+  void anArgumentArrivesWholeOrNotAtAll(String locale, String bytes, int code) throws Exception {
+    Path got = directory.resolve("got");
+    String script = "printf '%s %s' \"$1\" \"$ODD\" > \"$0\"";
+    ProcessBuilder command = process(words("--", "sh", "-c", script, got.toString()));
+    String caller = "ODD=$(printf '\\377') exec \"$@\" \"$(printf \"$0\")\"";
+    command.command().addAll(0, List.of("sh", "-c", "export ODD; " + caller, bytes));
+    command.environment().put("LC_ALL", locale);
+    try (ChildProcess tool = start(command)) {
+      assertThat(tool.awaitExit(Await.LIMIT)).as(tool.output()).isEqualTo(code);
+    }
+    if (code == 0) {
+      assertThat(got).content(ISO_8859_1).isEqualTo(bytes.translateEscapes() + " \377");
+    } else {
+      assertThat(got).doesNotExist();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      true                                   | 2   | then --
+      other -- true                          | 2   | then --
+      --                                     | 2   | COMMAND
+      --lease=10ms -- true                   | 2   | --lease
+      --hold-at-least=2y -- true             | 2   | --hold-at-least
+      --wait=-1 -- true                      | 2   | --wait
+      --group=7 -- true                      | 2   | does not run group 7
+      --hold-at-least=1h -- ./absent --json  | 127 | absent
+      """)
+  void aMistakeHasItsCodeAndLeavesTheLockFree(String words, int code, String cause) {
+    Run run = run(words.split(" ", -1));
+    assertThat(run.err()).contains(cause);
+    assertThat(run.out()).isEmpty();
+    assertThat(run.code()).isEqualTo(code);
+    assertThat(lock.getHolder()).isEmpty();
+  }
+
+  @Test
+  @Tag("thorough")
+  void anOutageIsNoLockThatIsTaken() throws Exception {
+    try (LockHandle held = lock.withAutoRenewal().acquire()) {
+      var waiter = inThread("--wait=4s", "--timeout=3s", "--", "true");
+      Await.until(() -> waiters() == 1);
+      proxy.set(TcpProxy.State.CUT);
+
+      assertThat(waiter.get().code()).isEqualTo(125);
+      assertThat(run("--timeout=200ms", "--", "true").code()).isEqualTo(125);
+      assertThat(held.isHeld()).isTrue();
+    }
+  }
+
+  @Test
+  void aJavaHolderExcludesTheProgram() throws Exception {
+    Path ran = directory.resolve("ran");
+    FencedLock held = structures.lock(name);
+    FutureTask<Run> waiter;
+    held.lock();
+    try {
+      for (String wait : List.of("--wait=0", "--wait=100ms")) {
+        assertThat(run(wait, "--", "touch", ran.toString())).isEqualTo(new Run(75, "", ""));
+      }
+      Await.until(() -> waiters() == 0);
+      waiter = inThread("--", "touch", ran.toString());
+      Await.until(() -> waiters() == 1);
+      assertThat(ran).doesNotExist();
+    } finally {
+      held.unlock();
+    }
+
+    assertThat(waiter.get()).isEqualTo(new Run(0, "", ""));
+    assertThat(ran).exists();
+  }
+
+  @Test
+  void theMinimumTimeOutlastsTheCommandAndItsLease() {
+    assertThat(run("--lease=10s", "--hold-at-least=1h", "--", "sleep", "1.2").code())
+        .isZero();
+    assertThat(lock.getHolder().orElseThrow().leaseLeft())
+        .isBetween(Duration.ofMinutes(50), Duration.ofHours(1));
+  }
+
+  @Test
+  void aSignalEndsAWait() throws Exception {
+    try (LockHandle held = lock.withAutoRenewal().acquire();
+        ChildProcess tool = start(process(words("--lease=1h", "--", "echo", "ran")))) {
+      Await.until(tool::output, () -> waiters() == 1);
+      signal("TERM", tool);
+
+      assertThat(tool.awaitExit(Await.LIMIT)).isEqualTo(143);
+      assertThat(tool.output()).isEmpty();
+      assertThat(waiters()).isZero();
+      assertThat(held.isHeld()).isTrue();
+    }
+  }
+
+  @Test
+  void signalsReachTheProgramWhichKeepsItsLockUntilItEnds() throws Exception {
+    String script = """
+        for s in TERM USR1 USR2 ALRM; do trap "echo $s" $s; done
+        echo ready
+        until [ -e "$0/end" ] || [ $((i += 1)) -gt 1200 ]; do sleep 0.1; done
+        exit 5
+        """;
+    try (ChildProcess tool = start(process(words("--", "sh", "-c", script, name)))) {
+      Await.until(tool::output, () -> tool.output().contains("ready"));
+      for (String signal : List.of("TERM", "USR1", "USR2", "ALRM")) {
+        signal(signal, tool);
+        Await.until(tool::output, () -> tool.output().contains(signal));
+      }
+      assertThat(lock.tryAcquire()).isEmpty();
+      Files.createFile(directory.resolve("end"));
+
+      assertThat(tool.awaitExit(Await.LIMIT)).isEqualTo(5);
+      assertThat(lock.getHolder()).isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"cut, 124", "signal, 143"})
+  void aChildThatOutlivesTheProgramEndsBeforeTheNextHolderBegins(String fault, int code)
+      throws Exception {
+    try (ChildProcess tool =
+        start(process(words("--lease=12s", "--", "sh", "-c", STUBBORN_CHILD, name)))) {
+      ProcessHandle child = awaitChild();
+      if (fault.equals("cut")) {
+        proxy.set(TcpProxy.State.HELD);
+      } else {
+        signal("TERM", tool);
+      }
+
+      lock.acquire().close();
+
+      assertThat(child.info().command()).isEmpty();
+      assertThat(directory.resolve("warned")).exists();
+      proxy.set(TcpProxy.State.OPEN);
+      assertThat(tool.awaitExit(Await.LIMIT)).as(tool.output()).isEqualTo(code);
+    }
+  }
+
+  @Test
+  void aReleaseByAnotherProcessEndsTheProgram() throws Exception {
+    var holder = inThread("--lease=8s", "--", "sh", "-c", STUBBORN_CHILD, name);
+    ProcessHandle child = awaitChild();
+
+    assertThat(lock.release(lock.getHolder().orElseThrow().fence())).isTrue();
+
+    assertThat(holder.get().code()).isEqualTo(124);
+    assertThat(holder.get().err()).contains("somebody has released the lock");
+    assertThat(child.info().command()).isEmpty();
+  }
+
+  private ProcessHandle awaitChild() throws IOException {
+    Path file = directory.resolve("child");
+    Await.until(() -> Files.exists(file));
+    return ProcessHandle.of(Long.parseLong(Files.readString(file).strip())).orElseThrow();
+  }
+
+  /** Fails unless the id still belongs to a child of this JVM. */
+  static void signal(String name, ChildProcess child) throws IOException, InterruptedException {
+    assertThat(child.isAlive()).as(child::output).isTrue();
+    String script = "grep -qx \"PPid:.$PPID\" /proc/$1/status && kill -s $0 $1";
+    ChildProcess.run(new ProcessBuilder("sh", "-c", script, name, "" + child.pid()), Await.LIMIT);
+  }
+
+  private int waiters() {
+    return lock.getHolder().orElseThrow().waiters();
+  }
+
+  private ChildProcess start(ProcessBuilder command) throws IOException {
+    return ChildProcess.start(command, directory.resolve("output"));
+  }
+
+  private static ProcessBuilder process(List<String> words) {
+    return Jvm.quick("-Xmx128m").running(Quorate.class, words.toArray());
+  }
+
+  private FutureTask<Run> inThread(String... rest) {
+    var task = new FutureTask<>(() -> run(rest));
+    new Thread(task).start();
+    return task;
+  }
+
+  private Run run(String... rest) {
+    return Run.of(words(rest).toArray(String[]::new));
+  }
+
+  private List<String> words(String... rest) {
+    var first = Stream.of("lock", "run", "--cluster=test", "--server=" + proxy.address(), name);
+    return new ArrayList<>(Stream.concat(first, Stream.of(rest)).toList());
+  }
+}
