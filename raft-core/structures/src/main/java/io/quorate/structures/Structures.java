@@ -189,6 +189,19 @@ public final class Structures implements AutoCloseable {
   }
 
   /**
+   * Asks the cluster for a page of the names of the maps that have entries, in their order.
+   *
+   * @param after the last name of the previous page, or an empty string for the first page
+   * @param limit the largest number of names, 1 to 1,000
+   * @throws UnsupportedOperationException if the server that answers has preview 7 or older
+   */
+  public List<String> mapNames(String after, int limit) {
+    return session
+        .newRead(new Question.MapNames(requireNonNull(after, "after"), limit), Result::texts)
+        .await();
+  }
+
+  /**
    * Tells a listener when this process loses its contact with a quorum, so that its view of the
    * cluster may be stale, and when the contact is back. The first call tells the present state.
    * This method does not wait for the cluster, and works on a server too.

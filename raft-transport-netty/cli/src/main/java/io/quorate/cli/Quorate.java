@@ -113,6 +113,10 @@ public final class Quorate {
       lock.addSubcommand(LockRunCommand.class);
     }
     return ArgumentConverters.register(all)
+        .setExecutionStrategy(parsed -> {
+          HelpRequests.requireMeant(parsed);
+          return new CommandLine.RunLast().execute(parsed);
+        })
         .setParameterExceptionHandler(Quorate::printWrongUsage)
         .setExecutionExceptionHandler(Quorate::printFailure);
   }
@@ -156,7 +160,9 @@ public final class Quorate {
         parsed.expandedArgs(),
         Output.reasonOf(thrown)
             + (command.getCommand() instanceof ServerCommand ? "" : TlsOptions.adviceAfter(thrown)),
-        thrown instanceof UsageException ? 2 : command.getCommandSpec().exitCodeOnExecutionException());
+        thrown instanceof UsageException
+            ? 2
+            : command.getCommandSpec().exitCodeOnExecutionException());
   }
 
   /** Looks for the option itself, because the parser may have stopped before it. */

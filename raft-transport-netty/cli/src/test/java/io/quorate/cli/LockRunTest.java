@@ -134,6 +134,7 @@ class LockRunTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       true                                   | 2   | then --
+      true -h                                | 2   | Write -- before
       other -- true                          | 2   | then --
       --                                     | 2   | COMMAND
       --lease=10ms -- true                   | 2   | --lease

@@ -129,6 +129,45 @@ class MapCommandTest {
   }
 
   @Test
+  void aValueIsNoRequestForHelp() {
+    for (String value : List.of("-hX3k9Qw", "-Version=2", "-h", "--version", "--help=true")) {
+      Run refused = map("put", "hyphen", "k", value);
+      assertThat(refused.code()).as(value).isEqualTo(2);
+      assertThat(refused.err()).contains("Write -- before");
+      assertThat(structures.map("hyphen").get("k")).isNull();
+
+      assertThat(map("put", "hyphen", "--", value, value).code()).isZero();
+      assertThat(structures.map("hyphen").get(value)).isEqualTo(value);
+    }
+    assertThat(Run.of("backup", "-hourly").code()).isEqualTo(2);
+    for (String option : List.of("-h", "-V", "-hV", "--help", "--version")) {
+      assertThat(map("put", option).code()).isZero();
+      assertThat(map("list", "hyphen", option).code()).isZero();
+      assertThat(Run.of("backup", "file", option).code()).isZero();
+    }
+  }
+
+  @Test
+  void aLongTextIsCutBetweenCharacters() {
+    structures.map("long").set("k", "\u65e5".repeat(90));
+    structures.map("short").set("k", "\u65e5".repeat(66));
+    assertThat(map("list", "long").out())
+        .contains(map("list", "short").out().strip() + "... (270 bytes)");
+  }
+
+  @Test
+  void withoutANameItListsTheMapsThatHaveEntries() {
+    List.of("~a", "~b", "~c\n", "~d").forEach(name -> structures.map(name).set("k", "v"));
+    structures.map("~b").delete("k");
+
+    assertThat(map("list", "--after=~").out().lines())
+        .containsExactly("MAP", "~a", "~c\\x0a", "~d");
+    assertThat(map("list", "--after=~", "--limit=1", "--json").out())
+        .contains("{\"maps\":[\"~a\"],\"next\":\"~a\"}");
+    assertThat(map("list", "--after=~d", "--json").out()).contains("{\"maps\":[],\"next\":null}");
+  }
+
+  @Test
   void aValueIsNoFileOfArguments() throws IOException {
     String value = "@" + Files.writeString(directory.resolve("ann"), "secret");
     assertThat(Quorate.run(words("put", "at", "@@k", value))).isZero();
@@ -195,7 +234,8 @@ class MapCommandTest {
 
   private static String[] words(String... words) {
     List<String> all = new ArrayList<>(List.of("map", "--cluster=test", "--server=" + ADDRESS));
-    all.addAll(1, List.of(words));
+    all.add(1, words[0]);
+    all.addAll(List.of(words).subList(1, words.length));
     return all.toArray(String[]::new);
   }
 }

@@ -200,7 +200,7 @@ class MissingGroupsTest {
 
   @Test
   void takesAllGroupsOnlyOnRequest() throws IOException {
-    start(1);
+    start(1, 2);
 
     Run run = servers.run("backup", backup.toString());
 

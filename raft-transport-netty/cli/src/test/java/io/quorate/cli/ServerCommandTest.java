@@ -100,7 +100,7 @@ class ServerCommandTest {
 
     whileServing(() -> {
       assertThat(client("map list m").out()).containsPattern("k +v");
-      assertThat(client("lock list").err()).contains("--group 1");
+      assertThat(client("lock list").out()).contains("No lock is held");
     });
   }
 

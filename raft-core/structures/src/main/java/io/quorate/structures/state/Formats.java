@@ -267,6 +267,8 @@ public final class Formats {
       return details.lock().write(out.number(14));
     } else if (question instanceof Question.Holders page) {
       return out.number(15).flag(page.ofElections()).text(page.after()).number(page.limit());
+    } else if (question instanceof Question.MapNames page) {
+      return out.number(16).text(page.after()).number(page.limit());
     }
     Question.Keys keys = (Question.Keys) question;
     return out.number(8).text(keys.map()).text(keys.after()).number(keys.limit());
@@ -290,6 +292,7 @@ public final class Formats {
       case 13 -> new Question.AllEntries(in.text(), in.text());
       case 14 -> new Question.HolderDetails(LockName.read(in));
       case 15 -> new Question.Holders(in.flag(), in.text(), in.count());
+      case 16 -> new Question.MapNames(in.text(), in.count());
       default -> throw unknown("question", type);
     };
   }

@@ -39,6 +39,9 @@ final class Maps {
   final Table<MapKey, Item> table = new Table<>();
   final Table<Integer, Removal> removals = new Table<>();
 
+  /** The names of the maps that have entries. */
+  final NavigableSet<String> names = new TreeSet<>();
+
   private final Sequence sequence;
   private final Map<String, NavigableSet<String>> keysByMap = new HashMap<>();
   private final NavigableSet<Item> byDeadline =
@@ -280,13 +283,16 @@ final class Maps {
 
   void insert(Item item) {
     table.put(item.key(), item);
-    keysByMap
-        .computeIfAbsent(item.key().map(), map -> new TreeSet<>())
-        .add(item.key().key());
+    keysByMap.computeIfAbsent(item.key().map(), this::newMap).add(item.key().key());
     bytes += sizeOf(item.key(), item.value());
     if (item.deadline() != NEVER) {
       byDeadline.add(item);
     }
+  }
+
+  private NavigableSet<String> newMap(String name) {
+    names.add(name);
+    return new TreeSet<>();
   }
 
   void noteRemoval(Removal removal) {
@@ -302,6 +308,7 @@ final class Maps {
     keys.remove(key.key());
     if (keys.isEmpty()) {
       keysByMap.remove(key.map());
+      names.remove(key.map());
     }
     noteRemoval(new Removal(slotOf(key), version));
   }

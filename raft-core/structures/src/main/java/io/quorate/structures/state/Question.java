@@ -99,6 +99,14 @@ public sealed interface Question {
     }
   }
 
+  /** The result lists the first maps with entries after a name, which may be empty. */
+  record MapNames(String after, int limit) implements Question {
+    public MapNames {
+      Bounds.keyOrEmpty(after);
+      Bounds.page(limit);
+    }
+  }
+
   /** A wait until the answer to a question has another number than the known one. */
   record Watch(Question question, long known) {}
 }

@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
@@ -198,12 +199,18 @@ public final class StructuresMachine
     } else if (question instanceof Question.EndedTokens tokens) {
       return Result.ofNumbers(
           tokens.fences().stream().filter(fence -> !state.locks.isHeld(fence)).toList());
+    } else if (question instanceof Question.MapNames page) {
+      return pageOf(state.maps.names, page.after(), page.limit());
     }
     Question.Keys page = (Question.Keys) question;
+    return pageOf(state.maps.keysOf(page.map()), page.after(), page.limit());
+  }
+
+  private static Result pageOf(NavigableSet<String> all, String after, int limit) {
     // A stream would count the whole tail first.
     List<String> keys = new ArrayList<>();
-    for (String key : state.maps.keysOf(page.map()).tailSet(page.after(), false)) {
-      if (keys.size() == page.limit()) {
+    for (String key : all.tailSet(after, false)) {
+      if (keys.size() == limit) {
         break;
       }
       keys.add(key);

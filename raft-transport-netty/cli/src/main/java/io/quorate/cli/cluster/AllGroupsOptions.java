@@ -54,7 +54,9 @@ public final class AllGroupsOptions {
   public @Nullable Overview among(RaftClient<Bytes, Bytes> client) {
     if (!isAsked()) {
       if (!cluster().isGroupNamed()) {
-        cluster().warnOfOthers(Waits.join(ToolClient.of(client).overview(null)).known());
+        Overview all = Waits.join(ToolClient.of(client).overview(null));
+        cluster().turnToOnlyGroup(all);
+        cluster().warnOfOthers(all.known());
       }
       return null;
     }

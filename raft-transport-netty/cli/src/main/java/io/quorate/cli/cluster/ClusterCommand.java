@@ -90,14 +90,15 @@ public abstract class ClusterCommand implements Callable<Integer> {
   public CommandSpec spec;
 
   private List<String> addresses = List.of();
+  private boolean hasFoundGroup;
 
   public final GroupId group() {
     return new GroupId(group);
   }
 
-  /** Returns whether the operator has chosen a group. */
+  /** Returns whether the operator has chosen a group, or the command has found the only one. */
   final boolean isGroupNamed() {
-    return spec.commandLine().getParseResult().hasMatchedOption("--group");
+    return hasFoundGroup || spec.commandLine().getParseResult().hasMatchedOption("--group");
   }
 
   /** Returns the name of the cluster, or an empty text if the command needs none. */
@@ -159,17 +160,33 @@ public abstract class ClusterCommand implements Callable<Integer> {
     if (Waits.join(soon).isEmpty()) {
       CompletableFuture<@Nullable Overview> all =
           ToolClient.of(client).overview(null).handle((found, e) -> found);
-      if (Waits.join(CompletableFuture.anyOf(reports, all)) instanceof Overview overview
-          && lacksGroup(overview)) {
-        throw new UsageException("the cluster does not run group " + group + ", but for example "
-            + overview.groups().keySet().stream().map(GroupId::value).limit(10).toList()
-            + ". Choose one with --group"
-            + (overview.groups().size() == 1
-                ? " " + overview.groups().keySet().iterator().next().value()
-                : ""));
+      if (Waits.join(CompletableFuture.anyOf(reports, all)) instanceof Overview overview) {
+        turnToOnlyGroup(overview);
+        refuseMissingGroup(overview);
       }
     }
     return Waits.join(reports);
+  }
+
+  private void refuseMissingGroup(Overview overview) {
+    if (lacksGroup(overview)) {
+      throw new UsageException("the cluster does not run group " + group + ", but for example "
+          + overview.groups().keySet().stream().map(GroupId::value).limit(10).toList()
+          + ". Choose one with --group"
+          + (overview.groups().size() == 1 ? " " + overview.groups().firstKey().value() : ""));
+    }
+  }
+
+  /** Returns when the command may use the only group of a cluster instead of group 0. */
+  protected OnlyGroup onlyGroup() {
+    return OnlyGroup.NEVER;
+  }
+
+  /** Starts the command again if it takes the only group. It must not have changed anything yet. */
+  final void turnToOnlyGroup(Overview all) {
+    if (!isGroupNamed() && onlyGroup().isShownBy(all)) {
+      throw new OnlyGroup.Found(all.groups().firstKey());
+    }
   }
 
   /**
@@ -257,6 +274,17 @@ public abstract class ClusterCommand implements Callable<Integer> {
     String typed = String.join(",", servers);
     addresses = ArgumentConverters.checked(
         "--server or QUORATE_SERVERS", () -> NodeAddress.parseList(typed));
+    try {
+      return connectAndRun();
+    } catch (OnlyGroup.Found found) {
+      group = found.group;
+      hasFoundGroup = true;
+      output.note("Using group " + group + ", the only group of this cluster.");
+      return connectAndRun();
+    }
+  }
+
+  private int connectAndRun() throws Exception {
     var builder = builder();
     configure(builder);
     String named = namedIdentity();

@@ -45,6 +45,11 @@ public final class LockCommand {
   @Command(name = "list", description = "Shows the holders of locks and the leaders of elections.")
   static final class ListHolders extends ClusterCommand {
     @Override
+    protected OnlyGroup onlyGroup() {
+      return OnlyGroup.IF_MOST_ANSWER;
+    }
+
+    @Override
     public int run(RaftClient<Bytes, Bytes> client) {
       var unused = reports(client); // It explains a wrong group.
       Table table = new Table("NAME", "KIND", "TOKEN", "HOLDER", "SECONDS LEFT", "WAITERS");
@@ -93,6 +98,11 @@ public final class LockCommand {
 
     @Mixin
     private final Confirmation confirmation = new Confirmation();
+
+    @Override
+    protected OnlyGroup onlyGroup() {
+      return OnlyGroup.IF_MOST_ANSWER;
+    }
 
     @Override
     public int run(RaftClient<Bytes, Bytes> client) throws IOException {

@@ -17,6 +17,11 @@ public final class SnapshotCommand extends ClusterCommand {
   private NodeId server;
 
   @Override
+  protected OnlyGroup onlyGroup() {
+    return OnlyGroup.IF_MOST_ANSWER;
+  }
+
+  @Override
   public int run(RaftClient<Bytes, Bytes> client) {
     requireServer(reportsBeforeChange(client), server);
     EntryId last = Waits.join(client.snapshot(server));

@@ -37,6 +37,11 @@ public final class TransferCommand extends ClusterCommand {
   private final AllGroupsOptions allGroups = new AllGroupsOptions();
 
   @Override
+  protected OnlyGroup onlyGroup() {
+    return OnlyGroup.IF_MOST_ANSWER;
+  }
+
+  @Override
   public int run(RaftClient<Bytes, Bytes> client) throws InterruptedException {
     Overview overview = allGroups.isAsked() ? allGroups.among(client) : null;
     if (overview != null) {

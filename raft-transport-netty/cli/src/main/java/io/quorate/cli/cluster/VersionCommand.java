@@ -29,6 +29,11 @@ public final class VersionCommand extends ClusterCommand {
   private @Nullable Integer version;
 
   @Override
+  protected OnlyGroup onlyGroup() {
+    return version == null ? OnlyGroup.IF_MOST_ANSWER : OnlyGroup.NEVER;
+  }
+
+  @Override
   public int run(RaftClient<Bytes, Bytes> client) {
     Integer wanted = version;
     if (wanted != null && wanted == 0) {

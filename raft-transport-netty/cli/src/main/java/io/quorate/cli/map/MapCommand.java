@@ -31,16 +31,29 @@ import picocli.CommandLine.Parameters;
 public final class MapCommand {
   private MapCommand() {}
 
+  /** A command that needs the name of a map. */
+  abstract static class OfOneMap extends MapSubcommand {
+    @Parameters(index = "0", paramLabel = "MAP", description = "Name of the map.")
+    private String name;
+
+    abstract int runOnMap(ReplicatedMap<Bytes> map, Structures structures) throws Exception;
+
+    @Override
+    final int runOn(Structures structures) throws Exception {
+      return runOnMap(map(structures, name), structures);
+    }
+  }
+
   @Command(
       name = "get",
       description =
           "Prints a value, into a pipe or a file as its exact bytes. Exits with 1 if the key is absent.")
-  static final class Get extends MapSubcommand {
+  static final class Get extends OfOneMap {
     @Parameters(index = "1", paramLabel = "KEY", description = "Key of the entry.")
     private String typedKey;
 
     @Override
-    int runOn(ReplicatedMap<Bytes> map, Structures structures) {
+    int runOnMap(ReplicatedMap<Bytes> map, Structures structures) {
       String key = text(typedKey);
       Versioned<Bytes> state = map.getVersioned(key);
       Bytes value = state.value();
@@ -59,7 +72,7 @@ public final class MapCommand {
   }
 
   @Command(name = "put", description = "Sets a value. The entry then has no expiry and no owner.")
-  static final class Put extends MapSubcommand {
+  static final class Put extends OfOneMap {
     private static final int MAX_VALUE_BYTES = 1 << 20;
 
     @Parameters(index = "1", paramLabel = "KEY", description = "Key of the entry.")
@@ -73,7 +86,7 @@ public final class MapCommand {
     private @Nullable String typedValue;
 
     @Override
-    int runOn(ReplicatedMap<Bytes> map, Structures structures) throws IOException {
+    int runOnMap(ReplicatedMap<Bytes> map, Structures structures) throws IOException {
       String key = text(typedKey);
       Bytes value = typedValue == null ? readInput() : bytes(typedValue);
       map.set(key, value);
@@ -98,12 +111,12 @@ public final class MapCommand {
   }
 
   @Command(name = "remove", description = "Removes an entry. An absent key is no error.")
-  static final class Remove extends MapSubcommand {
+  static final class Remove extends OfOneMap {
     @Parameters(index = "1", paramLabel = "KEY", description = "Key of the entry.")
     private String typedKey;
 
     @Override
-    int runOn(ReplicatedMap<Bytes> map, Structures structures) {
+    int runOnMap(ReplicatedMap<Bytes> map, Structures structures) {
       String key = text(typedKey);
       boolean isRemoved = map.delete(key);
       output.printExactly(
@@ -117,7 +130,7 @@ public final class MapCommand {
       name = "watch",
       description =
           "Shows the entries and then their changes, until Ctrl-C. Of quick changes to a key, it may show only the last.")
-  static final class Watch extends MapSubcommand {
+  static final class Watch extends OfOneMap {
     @Parameters(
         index = "1",
         arity = "0..1",
@@ -132,7 +145,7 @@ public final class MapCommand {
     private volatile ConnectionState connection = ConnectionState.CONNECTED;
 
     @Override
-    int runOn(ReplicatedMap<Bytes> map, Structures structures) throws Exception {
+    int runOnMap(ReplicatedMap<Bytes> map, Structures structures) throws Exception {
       String key = text(typedKey);
       if (isPrefix || key.isEmpty()) {
         map.addPrefixListener(key, this::print);

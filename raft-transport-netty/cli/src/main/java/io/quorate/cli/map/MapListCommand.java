@@ -19,11 +19,20 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The command {@code map list}. */
-@Command(name = "list", description = "Shows a page of the entries, in the order of their keys.")
+@Command(
+    name = "list",
+    description = "Shows a page of the entries, in the order of their keys, or of the maps.")
 final class MapListCommand extends MapSubcommand {
   private static final int MAX_PAGE_BYTES = 4 << 20;
   private static final int MAX_SHOWN_BYTES = 200;
   private static final int READS_IN_FLIGHT = 8;
+
+  @Parameters(
+      index = "0",
+      arity = "0..1",
+      paramLabel = "MAP",
+      description = "Name of the map. Default: show the names of the maps that have entries.")
+  private @Nullable String name;
 
   @Parameters(
       index = "1",
@@ -43,7 +52,28 @@ final class MapListCommand extends MapSubcommand {
   private int limit;
 
   @Override
-  int runOn(ReplicatedMap<Bytes> map, Structures structures) {
+  int runOn(Structures structures) {
+    if (name == null) {
+      listMaps(structures);
+    } else {
+      listEntries(map(structures, name));
+    }
+    return 0;
+  }
+
+  private void listMaps(Structures structures) {
+    List<String> names = structures.mapNames(text(typedAfter), limit);
+    String last = names.isEmpty() ? null : names.get(names.size() - 1);
+    Table table = new Table("MAP");
+    names.forEach(map -> table.add(Escapes.format(map)));
+    print(
+        "maps",
+        names,
+        names.isEmpty() ? "No maps." : table.toString(),
+        last == null || structures.mapNames(last, 1).isEmpty() ? null : last);
+  }
+
+  private void listEntries(ReplicatedMap<Bytes> map) {
     String prefix = text(typedPrefix);
     NavigableMap<String, Versioned<Bytes>> page =
         read(map, keys(map, prefix, text(typedAfter), limit));
@@ -58,16 +88,19 @@ final class MapListCommand extends MapSubcommand {
         entries.add(json(key, state));
       }
     });
+    print("entries", entries, entries.isEmpty() ? "No entries." : table.toString(), next);
+  }
+
+  private void print(String kind, List<?> page, String text, @Nullable String next) {
     Map<String, @Nullable Object> json = new LinkedHashMap<>();
-    json.put("entries", entries);
+    json.put(kind, page);
     json.put("next", next);
-    output.printExactly(json, entries.isEmpty() ? "No entries." : table.toString());
+    output.printExactly(json, text);
     if (next != null) {
       String shown = Escapes.format(next).replace("'", "\\x27");
       output.note(
           "For the next page, add --after='" + shown + (shown.equals(next) ? "'" : "' --escaped"));
     }
-    return 0;
   }
 
   private static List<String> keys(ReplicatedMap<Bytes> map, String prefix, String after, int max) {
@@ -99,8 +132,14 @@ final class MapListCommand extends MapSubcommand {
   }
 
   private static String abbreviate(Bytes value) {
-    return value.size() <= MAX_SHOWN_BYTES
-        ? Escapes.format(value)
-        : Escapes.format(value.until(MAX_SHOWN_BYTES)) + "... (" + value.size() + " bytes)";
+    if (value.size() <= MAX_SHOWN_BYTES) {
+      return Escapes.format(value);
+    }
+    // A cut within a character would turn the whole text into bytes.
+    int end = MAX_SHOWN_BYTES;
+    while (end > MAX_SHOWN_BYTES - 3 && (value.asByteBuffer().slice().get(end) & 0xC0) == 0x80) {
+      end--;
+    }
+    return Escapes.format(value.until(end)) + "... (" + value.size() + " bytes)";
   }
 }

@@ -6,7 +6,6 @@ import io.quorate.cli.cluster.ClusterCommand;
 import io.quorate.cli.cluster.GroupOne;
 import io.quorate.cli.console.Output;
 import io.quorate.cli.console.UsageException;
-import io.quorate.concurrent.Waits;
 import io.quorate.model.Bytes;
 import io.quorate.structures.RemoteStructures;
 import io.quorate.structures.ReplicatedMap;
@@ -16,22 +15,13 @@ import io.quorate.transport.netty.RaftClient;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.IDefaultValueProvider;
-import picocli.CommandLine.Model.ArgSpec;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
-/** A command for one map, which uses the cluster as any client of the structures does. */
+/** A command for maps, which uses the cluster as any client of the structures does. */
 @Command(defaultValueProvider = GroupOne.class)
 abstract class MapSubcommand extends ClusterCommand {
-  @Parameters(index = "0", paramLabel = "MAP", description = "Name of the map.")
-  private String name;
-
   @Option(
       names = "--escaped",
       description =
@@ -39,15 +29,18 @@ abstract class MapSubcommand extends ClusterCommand {
   private boolean isEscaped;
 
   /** Runs the command, and returns its exit code. */
-  abstract int runOn(ReplicatedMap<Bytes> map, Structures structures) throws Exception;
+  abstract int runOn(Structures structures) throws Exception;
+
+  final ReplicatedMap<Bytes> map(Structures structures, String typedName) {
+    return structures.map(text(typedName), Codec.bytes());
+  }
 
   @Override
   public final int run(RaftClient<Bytes, Bytes> client) throws Exception {
     try (Structures structures = RemoteStructures.connect(cluster(), this::configure)) {
-      ReplicatedMap<Bytes> map = structures.map(text(name), Codec.bytes());
       // A watch would wait silently for a wrong group or address.
-      awaitFirstAnswer(client, map.getAsync("-"));
-      return runOn(map, structures);
+      awaitFirstAnswer(client, structures.counter("-").getAsync());
+      return runOn(structures);
     } catch (IllegalArgumentException e) {
       throw new UsageException(Output.reasonOf(e));
     }

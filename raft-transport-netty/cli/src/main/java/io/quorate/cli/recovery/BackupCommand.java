@@ -11,6 +11,7 @@ import io.quorate.backup.BackupWriter;
 import io.quorate.cli.cluster.AllGroupsOptions;
 import io.quorate.cli.cluster.ClusterCommand;
 import io.quorate.cli.cluster.GroupRunner;
+import io.quorate.cli.cluster.OnlyGroup;
 import io.quorate.cli.console.ArgumentConverters;
 import io.quorate.cli.console.GroupFormat;
 import io.quorate.cli.console.GroupResults;
@@ -120,6 +121,11 @@ public final class BackupCommand extends ClusterCommand {
       throw new ParameterException(spec.commandLine(), "Missing required parameter: 'FILE'");
     }
     return file;
+  }
+
+  @Override
+  protected OnlyGroup onlyGroup() {
+    return OnlyGroup.IF_ALL_ANSWER;
   }
 
   @Override
