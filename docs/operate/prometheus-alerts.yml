@@ -195,3 +195,8 @@ groups:
         for: 10m
         labels: {severity: critical}
         annotations: {summary: "{{ $labels.job }}, {{ $labels.node }}: commands are refused or time out"}
+      - alert: QuorateStructuresNearLimit
+        expr: raft_structures_used > 0.8 * raft_structures_limit
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.job }}, {{ $labels.node }}: the structures use more than 80 % of {{ $labels.setting }}"}

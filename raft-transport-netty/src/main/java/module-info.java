@@ -19,8 +19,10 @@ module io.quorate.transport.netty {
   // The server for development needs a free port.
   exports io.quorate.transport.netty.loopback to
       io.quorate.spring;
-  // The command line lists all groups, and explains failures of TLS.
+  // The command line lists all groups, explains failures of TLS, and has further settings.
   exports io.quorate.transport.netty.overview to
+      quorate.cli;
+  exports io.quorate.transport.netty.properties to
       quorate.cli;
   exports io.quorate.transport.netty.tls to
       quorate.cli;

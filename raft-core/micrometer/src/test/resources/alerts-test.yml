@@ -136,3 +136,19 @@ tests:
         exp_alerts:
           - exp_labels: {job: orders, node: n2, kind: disk-full, severity: critical}
             exp_annotations: {summary: "orders, n2: the disk is full, or the process has no free file descriptors"}
+
+  - name: a limit of the structures alerts before it is reached, and a server without them never
+    interval: 1m
+    input_series:
+      - {series: 'raft_structures_used{job="a", node="n1", setting="maxMapBytes"}', values: 81x5}
+      - {series: 'raft_structures_limit{job="a", node="n1", setting="maxMapBytes"}', values: 100x5}
+      - {series: 'raft_structures_used{job="a", node="n1", setting="maxCounters"}', values: 80x5}
+      - {series: 'raft_structures_limit{job="a", node="n1", setting="maxCounters"}', values: 100x5}
+      - {series: 'raft_structures_used{job="b", node="n1", setting="maxMapBytes"}', values: 0x5}
+      - {series: 'raft_structures_limit{job="b", node="n1", setting="maxMapBytes"}', values: 0x5}
+    alert_rule_test:
+      - alertname: QuorateStructuresNearLimit
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {job: a, node: n1, setting: maxMapBytes, severity: warning}
+            exp_annotations: {summary: "a, n1: the structures use more than 80 % of maxMapBytes"}

@@ -434,6 +434,11 @@ public interface RaftNode<C, R> extends AutoCloseable {
   /** Returns the metrics of this server, also after it has stopped. */
   RaftMetrics metrics();
 
+  /** Returns the connected clients of this server, and what the structures of this group use. */
+  default RaftUsage usage() {
+    throw new UnsupportedOperationException("this node cannot tell its usage");
+  }
+
   /**
    * Returns whether this server works, and what an operator should do. After a start, the server
    * finds out by itself whether it is {@linkplain Health#ready ready}.

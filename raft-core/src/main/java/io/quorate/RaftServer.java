@@ -191,6 +191,11 @@ public final class RaftServer implements AutoCloseable {
     return runtime.metrics();
   }
 
+  /** Returns the connected clients of this server, and what the structures on it use. */
+  public RaftUsage usage() {
+    return runtime.usage();
+  }
+
   /**
    * Returns the health of this server and all its nodes. The server is live or ready if all of them
    * are. Groups that have removed this server do not count, unless there are no others. The server

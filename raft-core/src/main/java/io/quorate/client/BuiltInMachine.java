@@ -2,6 +2,8 @@
 package io.quorate.client;
 
 import io.quorate.RaftConfig;
+import io.quorate.RaftUsage;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,4 +21,14 @@ public interface BuiltInMachine {
    */
   @Nullable
   String limitsOf(int version);
+
+  /** Returns {@link RaftUsage#heldLocks} of this group. Any thread may call it. */
+  default long heldLocks() {
+    return 0;
+  }
+
+  /** Returns {@link RaftUsage#limits} of this group. Any thread may call it. */
+  default Map<String, RaftUsage.Limit> limits() {
+    return Map.of();
+  }
 }

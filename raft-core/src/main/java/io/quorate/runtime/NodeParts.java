@@ -2,6 +2,7 @@
 package io.quorate.runtime;
 
 import io.quorate.DurableStateMachine;
+import io.quorate.StateMachine;
 import io.quorate.client.ClientAddress;
 import io.quorate.client.UrgentCommands;
 import io.quorate.core.RaftCore;
@@ -62,6 +63,7 @@ final class NodeParts<C, R> {
 
   final NodeContext node;
   final ServerParts server;
+  final StateMachine<C, R> stateMachine;
   final boolean isWitness;
   final UrgentCommands urgent;
   final NodeMeters meters;
@@ -99,6 +101,7 @@ final class NodeParts<C, R> {
     Transport transport = server.resources.transport();
     InitialState start = restored.start();
     this.server = server;
+    stateMachine = settings.stateMachine();
     isWitness = settings.isWitness();
     urgent = UrgentCommands.of(settings.application().codec());
     core =

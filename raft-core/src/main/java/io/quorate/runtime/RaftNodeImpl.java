@@ -14,6 +14,7 @@ import io.quorate.RaftConfig;
 import io.quorate.RaftMetrics;
 import io.quorate.RaftNode;
 import io.quorate.RaftStatus;
+import io.quorate.RaftUsage;
 import io.quorate.ReadConsistency;
 import io.quorate.backup.Backup;
 import io.quorate.client.WatchCapacity;
@@ -32,6 +33,7 @@ import io.quorate.runtime.admission.WatchAdmission;
 import io.quorate.runtime.apply.Application;
 import io.quorate.runtime.backpressure.ByteBudget;
 import io.quorate.runtime.metrics.MetricsCollector;
+import io.quorate.runtime.metrics.UsageCollector;
 import io.quorate.runtime.proposal.CommandAccount;
 import io.quorate.runtime.remote.ServedNode;
 import io.quorate.runtime.worker.Workers;
@@ -332,6 +334,11 @@ final class RaftNodeImpl<C, R> implements RaftNode<C, R>, WatchCapacity {
     MetricsCollector measurement = new MetricsCollector(workers.nanoTime());
     runtime.addTo(measurement);
     return measurement.toMetrics(parts.server.log.syncs());
+  }
+
+  @Override
+  public RaftUsage usage() {
+    return UsageCollector.of(parts.server.resources.transport(), List.of(parts.stateMachine));
   }
 
   @Override

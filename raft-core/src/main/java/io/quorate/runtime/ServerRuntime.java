@@ -5,6 +5,8 @@ import io.quorate.Health;
 import io.quorate.RaftConfig;
 import io.quorate.RaftMetrics;
 import io.quorate.RaftServer;
+import io.quorate.RaftUsage;
+import io.quorate.StateMachine;
 import io.quorate.core.api.Input;
 import io.quorate.core.api.StopReason;
 import io.quorate.model.ClusterView;
@@ -14,6 +16,7 @@ import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.feature.Feature;
 import io.quorate.runtime.feature.MemberFeatures;
 import io.quorate.runtime.health.AllClearLog;
+import io.quorate.runtime.metrics.UsageCollector;
 import io.quorate.runtime.multigroup.CoalescedHeartbeat;
 import io.quorate.runtime.multigroup.GroupDataExchange;
 import io.quorate.runtime.multigroup.HeartbeatExchange;
@@ -228,6 +231,15 @@ public sealed class ServerRuntime permits SingleNodeServer {
   /** Returns the measurements of all nodes together. */
   public RaftMetrics metrics() {
     return nodes.metrics(parts.workers.nanoTime(), parts.log.syncs());
+  }
+
+  /** Returns the usage of all running nodes together. */
+  public RaftUsage usage() {
+    return UsageCollector.of(
+        parts.resources.transport(),
+        nodes.running().values().stream()
+            .<StateMachine<?, ?>>map(node -> node.parts().stateMachine)
+            .toList());
   }
 
   /** Returns the health of this server and its nodes; see {@link RaftServer#healthExcluding}. */

@@ -257,6 +257,11 @@ public interface Transport extends AutoCloseable {
     return List.of();
   }
 
+  /** Returns the number of open connections of remote clients. Must not block. */
+  default int connectedClients() {
+    return 0;
+  }
+
   /**
    * Returns the maximum size of the payloads of all entries in one message, in bytes. Leave room
    * for the headers, which come on top. The transport drops larger messages. By default there is no

@@ -15,6 +15,7 @@ import io.quorate.Health;
 import io.quorate.RaftMetrics;
 import io.quorate.RaftMetrics.Latency;
 import io.quorate.RaftMetrics.Total;
+import io.quorate.RaftUsage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -53,7 +54,11 @@ final class BoundMeters {
   private final List<Meter> meters = new ArrayList<>();
 
   BoundMeters(
-      MeterRegistry registry, Tags tags, Supplier<RaftMetrics> metrics, Supplier<Health> health) {
+      MeterRegistry registry,
+      Tags tags,
+      Supplier<RaftMetrics> metrics,
+      Supplier<Health> health,
+      Supplier<RaftUsage> usage) {
     this.registry = registry;
     this.tags = tags;
     this.readings = new MeterReadings<>(last -> metrics.get());
@@ -63,6 +68,7 @@ final class BoundMeters {
     addCommands();
     addLog();
     addCluster();
+    meters.addAll(new UsageMeters(registry, tags, usage).meters);
     boundTo(registry).add(tags);
   }
 

@@ -11,6 +11,7 @@ import io.quorate.Health;
 import io.quorate.RaftMetrics;
 import io.quorate.RaftNode;
 import io.quorate.RaftServer;
+import io.quorate.RaftUsage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -36,23 +37,29 @@ import java.util.function.Supplier;
 public final class RaftMeters implements MeterBinder, AutoCloseable {
   private final Supplier<RaftMetrics> source;
   private final Supplier<Health> health;
+  private final Supplier<RaftUsage> usage;
   private final Tags tags;
   private final List<BoundMeters> bound = new ArrayList<>();
 
   /** Creates the meters of a node, with further tags. */
   public RaftMeters(RaftNode<?, ?> node, Tag... tags) {
-    this(node::metrics, node::health, node.id().value(), tags);
+    this(node::metrics, node::health, node::usage, node.id().value(), tags);
   }
 
   /** Creates the meters of all nodes of a server together, with further tags. */
   public RaftMeters(RaftServer server, Tag... tags) {
-    this(server::metrics, server::health, server.id().value(), tags);
+    this(server::metrics, server::health, server::usage, server.id().value(), tags);
   }
 
   private RaftMeters(
-      Supplier<RaftMetrics> source, Supplier<Health> health, String node, Tag... tags) {
+      Supplier<RaftMetrics> source,
+      Supplier<Health> health,
+      Supplier<RaftUsage> usage,
+      String node,
+      Tag... tags) {
     this.source = source;
     this.health = health;
+    this.usage = usage;
     this.tags = Tags.of("node", node).and(tags);
   }
 
@@ -68,7 +75,7 @@ public final class RaftMeters implements MeterBinder, AutoCloseable {
       throw new IllegalStateException("the registry already has meters with " + tags
           + ": close the earlier RaftMeters, or give each node a tag that tells the nodes apart");
     }
-    bound.add(new BoundMeters(registry, tags, source, health));
+    bound.add(new BoundMeters(registry, tags, source, health, usage));
   }
 
   /** Removes the meters from all registries. Call it when you close the node. */

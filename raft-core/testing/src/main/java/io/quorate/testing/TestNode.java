@@ -12,6 +12,7 @@ import io.quorate.NodeStoppedException;
 import io.quorate.RaftMetrics;
 import io.quorate.RaftNode;
 import io.quorate.RaftStatus;
+import io.quorate.RaftUsage;
 import io.quorate.ReadConsistency;
 import io.quorate.backup.Backup;
 import io.quorate.model.ClusterConfiguration;
@@ -206,6 +207,11 @@ record TestNode<C, R>(RaftNode<C, R> node, TestCluster<C, R, ?> cluster) impleme
   @Override
   public RaftMetrics metrics() {
     return node.metrics();
+  }
+
+  @Override
+  public RaftUsage usage() {
+    return node.usage();
   }
 
   @Override

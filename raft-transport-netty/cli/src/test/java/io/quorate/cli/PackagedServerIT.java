@@ -32,6 +32,7 @@ class PackagedServerIT {
             "server",
             "--dev",
             "--set=transport.listen=" + address,
+            "--set=maxCounters=7",
             "--http=" + http));
     try (ChildProcess server = ChildProcess.start(command, directory.resolve("output"));
         Structures client = RemoteStructures.connect(
@@ -46,6 +47,10 @@ class PackagedServerIT {
       assertThat(metrics.getInputStream())
           .asString(UTF_8)
           .contains("raft_findings{kind=\"stopped\",node=\"local\"}")
+          .contains("raft_structures_used{node=\"local\",setting=\"maxCounters\"} 1.0")
+          .contains("raft_structures_limit{node=\"local\",setting=\"maxCounters\"} 7.0")
+          .containsPattern("raft_clients\\{node=\"local\"} [1-9]")
+          .contains("jvm_memory_used_bytes", "jvm_gc_live_data_size_bytes", "process_cpu_usage")
           .endsWith("\n");
     }
   }

@@ -62,6 +62,9 @@ class ServerCommandTest {
       --http=127.0.0.1:P                | 1 | cannot listen on
       --http=8081                       | 2 | the host is missing
       --set=maxCommandBytes=64MiB       | 2 | maxCommandBytes
+      --set=maxMapByte=1MiB             | 2 | did you mean maxMapBytes
+      --set=maxMapBytes=-1              | 2 | maxMapBytes
+      --set=maxWaiters=3000000000       | 2 | maxWaiters:
       --dev                             | 2 | either
       --set=transport.listen=0.0.0.0:P --set=transport.tls=t --set=transport.tls.allowPlain=on | 2 | without TLS
       """)
@@ -101,6 +104,19 @@ class ServerCommandTest {
     whileServing(() -> {
       assertThat(client("map list m").out()).containsPattern("k +v");
       assertThat(client("lock list").out()).contains("No lock is held");
+    });
+  }
+
+  @Test
+  @Tag("slow")
+  void takesTheLimitsOfTheStructures() throws Exception {
+    Files.writeString(file, Files.readString(file) + "\nmax-map-entries = 1\nmaxMapBytes=1 KiB");
+    whileServing(() -> {
+      // A client's write can precede the limits of a server that has just started.
+      Await.until(() -> client("map remove m k").code() == 0
+          && client("map put m k " + "v".repeat(1024)).err().contains("maxMapBytes"));
+      assertThat(client("map put m k v").code()).isZero();
+      assertThat(client("map put m other v").err()).contains("maxMapEntries");
     });
   }
 

@@ -313,6 +313,12 @@ public final class NettyTransport implements Transport {
   }
 
   @Override
+  public int connectedClients() {
+    RunningTransport current = running;
+    return current == null ? 0 : current.connectedClients();
+  }
+
+  @Override
   public String addressForClients() {
     NodeAddress given = settings.clientAddress();
     RunningTransport current = running;

@@ -11,8 +11,11 @@ import io.quorate.transport.netty.properties.GivenSettings;
 import io.quorate.transport.netty.tool.ToolProperties;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The settings of a server from properties. <a
@@ -57,7 +60,22 @@ import java.util.Optional;
  */
 public final class RaftProperties {
   static {
-    ToolProperties.setAccessor(properties -> ((RaftProperties) properties).forTool());
+    ToolProperties.setAccessor(new ToolProperties.Accessor() {
+      @Override
+      public ToolProperties valuesOf(Object properties) {
+        return ((RaftProperties) properties).forTool();
+      }
+
+      @Override
+      public Object read(@Nullable Path file, Map<?, ?> overrides, List<String> furtherNames)
+          throws IOException {
+        List<String> names = new ArrayList<>(SettingTable.names());
+        names.addAll(furtherNames);
+        return file == null
+            ? new RaftProperties(GivenSettings.of(names, overrides))
+            : load(names, file, overrides);
+      }
+    });
   }
 
   private final GivenSettings given;
@@ -103,8 +121,13 @@ public final class RaftProperties {
    * all servers can share one file, and get their {@code id} from the command line.
    */
   public static RaftProperties load(Path file, Map<?, ?> overrides) throws IOException {
+    return load(SettingTable.names(), file, overrides);
+  }
+
+  private static RaftProperties load(List<String> names, Path file, Map<?, ?> overrides)
+      throws IOException {
     try {
-      return new RaftProperties(GivenSettings.load(SettingTable.names(), file, overrides));
+      return new RaftProperties(GivenSettings.load(names, file, overrides));
     } catch (IllegalArgumentException e) {
       String source = file + (overrides.isEmpty() ? "" : " with its overrides");
       throw new IllegalArgumentException(source + ": " + e.getMessage(), e);
@@ -143,7 +166,8 @@ public final class RaftProperties {
         given.value(SettingTable.DATA_DIRECTORY).orElse(null),
         given.value(SettingTable.SEEDS).isPresent(),
         given.value(SettingTable.OPEN_ADMINISTRATION).orElse(false),
-        transport().settings());
+        transport().settings(),
+        given);
   }
 
   private NettyTransportBuilder transport(String cluster, NodeId self) {

@@ -76,7 +76,7 @@ class ArchitectureTest {
         "threads",
         "tls");
     allow("recovery", "client", "threads");
-    allow("tool", "client", "overview", "settings", "threads", "tls");
+    allow("tool", "client", "overview", "properties", "settings", "threads", "tls");
   }
 
   /** Lets a package use these ones. They must stand before it, so there is no circle. */

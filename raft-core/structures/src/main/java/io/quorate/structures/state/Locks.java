@@ -34,6 +34,7 @@ final class Locks {
   final Table<ClaimId, Claim> table = new Table<>();
 
   final Leases leases;
+  final QueueLengths lengths = new QueueLengths();
 
   private final Sequence sequence;
   private final LeaseObserver observer;
@@ -64,7 +65,7 @@ final class Locks {
     if (ahead > limits.waiters()) {
       return Result.overLimit("waiters for " + request.lock(), limits.waiters(), "maxWaiters");
     }
-    if (table.size() - tombstones >= limits.lockRequests()) {
+    if (requests() >= limits.lockRequests()) {
       return Result.overLimit("holders and waiters", limits.lockRequests(), "maxLockRequests");
     }
     long arrival = sequence.next(now);
@@ -171,6 +172,11 @@ final class Locks {
     return new LinkedHashSet<>(2);
   }
 
+  /** Returns the number of holders and waiters. */
+  int requests() {
+    return table.size() - tombstones;
+  }
+
   int waitersOf(LockName lock) {
     return Math.max(0, queueOf(lock).size() - 1);
   }
@@ -186,7 +192,9 @@ final class Locks {
     if (claim.lock() == null) {
       tombstones++;
     } else {
-      queues.computeIfAbsent(claim.lock(), this::newQueue).add(claim.id());
+      Set<ClaimId> queue = queues.computeIfAbsent(claim.lock(), this::newQueue);
+      queue.add(claim.id());
+      lengths.onGrownTo(queue.size());
     }
   }
 
@@ -215,7 +223,9 @@ final class Locks {
       return;
     }
     Set<ClaimId> queue = queueOf(lock);
-    queue.remove(claim.id());
+    if (queue.remove(claim.id())) {
+      lengths.onShrunkFrom(queue.size() + 1);
+    }
     if (queue.isEmpty()) {
       queues.remove(lock);
       names(lock.isElection()).remove(lock.name());

@@ -277,6 +277,10 @@ final class Maps {
     return removal == null ? Result.NO : new Result(Status.NO, removal.version(), null);
   }
 
+  long bytes() {
+    return bytes;
+  }
+
   NavigableSet<String> keysOf(String map) {
     return keysByMap.getOrDefault(map, Collections.emptyNavigableSet());
   }

@@ -3,6 +3,7 @@ package io.quorate.structures.state;
 
 import io.quorate.Entry;
 import io.quorate.RaftConfig;
+import io.quorate.RaftUsage;
 import io.quorate.TimedStateMachine;
 import io.quorate.WatchKeys;
 import io.quorate.client.BuiltInMachine;
@@ -14,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.function.IntSupplier;
@@ -30,6 +32,8 @@ public final class StructuresMachine
   private final IntSupplier configuredVersion;
   private final HeapCheck heap = new HeapCheck();
   private State state;
+
+  private volatile Usage usage;
 
   /** The time of the last command, from which a question counts the leases of version 1. */
   private long lastTime;
@@ -64,6 +68,7 @@ public final class StructuresMachine
     this.observer = observer;
     this.configuredVersion = configuredVersion;
     this.state = new State(Limits.DEFAULT, 0, 0, observer);
+    this.usage = Usage.of(state);
   }
 
   @Override
@@ -82,6 +87,16 @@ public final class StructuresMachine
     return version >= 2
         ? null
         : "wrong clocks can end a lease early, and each LeasedLock is refused";
+  }
+
+  @Override
+  public long heldLocks() {
+    return usage.heldLocks();
+  }
+
+  @Override
+  public Map<String, RaftUsage.Limit> limits() {
+    return usage.bySetting();
   }
 
   /** Checks what the constructors of the commands cannot know. */
@@ -121,6 +136,7 @@ public final class StructuresMachine
       state.maps.removeOrphans(now);
       planOrphans();
     }
+    usage = Usage.of(state);
     return result;
   }
 
@@ -269,6 +285,7 @@ public final class StructuresMachine
   public void onTime(Instant now) {
     state.locks.expire(now.toEpochMilli());
     state.maps.expire(now.toEpochMilli(), state.version);
+    usage = Usage.of(state);
   }
 
   @Override
@@ -288,6 +305,7 @@ public final class StructuresMachine
     // The heap need not hold both states. A failure stops the server, so nobody sees this one.
     state = new State(Limits.DEFAULT, 0, 0, observer);
     state = State.read(in, observer, heap);
+    usage = Usage.of(state);
     planOrphans();
     lastTime = state.sequence.last() / 1000;
     appliedVersion = state.version;

@@ -1,6 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.cli.server;
 
+import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
+import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
+import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
+import io.micrometer.core.instrument.binder.system.FileDescriptorMetrics;
+import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
+import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.quorate.Health;
@@ -60,7 +66,20 @@ final class Monitoring implements AutoCloseable {
     static Supplier<String> metricsOf(RaftServer server) {
       var registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
       new RaftMeters(server).bindTo(registry);
+      // A runtime that jlink has built may lack this module.
+      if (ModuleLayer.boot().findModule("java.management").isPresent()) {
+        addJvm(registry);
+      }
       return registry::scrape;
+    }
+
+    private static void addJvm(PrometheusMeterRegistry registry) {
+      new JvmMemoryMetrics().bindTo(registry);
+      new JvmGcMetrics().bindTo(registry);
+      new JvmThreadMetrics().bindTo(registry);
+      new ProcessorMetrics().bindTo(registry);
+      new FileDescriptorMetrics().bindTo(registry);
+      new UptimeMetrics().bindTo(registry);
     }
   }
 

@@ -65,7 +65,7 @@ public final class ServerCommand implements Callable<Integer> {
     try (StopSignal stop = new StopSignal();
         Monitoring monitoring = new Monitoring(http);
         RaftServer server = settings.startServer();
-        Structures structures = Structures.builder().clients().start(server, GROUP)) {
+        Structures structures = settings.structures().start(server, GROUP)) {
       monitoring.show(server);
       announce(settings);
       while (!stop.arrivesWithin(Duration.ofSeconds(1))) {

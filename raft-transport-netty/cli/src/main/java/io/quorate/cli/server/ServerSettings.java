@@ -7,8 +7,12 @@ import io.quorate.cli.console.Output;
 import io.quorate.cli.console.UsageException;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.memory.MemorySnapshotStore;
+import io.quorate.model.Parse;
+import io.quorate.structures.Structures;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.RaftProperties;
+import io.quorate.transport.netty.properties.Setting;
+import io.quorate.transport.netty.properties.Values;
 import io.quorate.transport.netty.tool.ToolProperties;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -26,16 +30,34 @@ import org.jspecify.annotations.Nullable;
  * @param isExposed whether other machines can connect without a certificate
  */
 record ServerSettings(RaftProperties properties, ToolProperties values, boolean isExposed) {
+  /** The settings of {@code Structures.Builder}, under the names that its messages use. */
+  private static final List<Setting<Structures.Builder, ?>> LIMITS = List.of(
+      new Setting<>("maxLockRequests", Values::intNumber, Structures.Builder::maxLockRequests),
+      new Setting<>("maxWaiters", Values::intNumber, Structures.Builder::maxWaiters),
+      new Setting<>("maxCounters", Values::intNumber, Structures.Builder::maxCounters),
+      new Setting<>("maxMapEntries", Values::intNumber, Structures.Builder::maxMapEntries),
+      new Setting<>("maxMapBytes", Parse::bytes, Structures.Builder::maxMapBytes));
+
   /** Reads the settings of a file, or those for development if the file is null. */
   static ServerSettings read(@Nullable Path file, Map<String, String> overrides)
       throws IOException {
     try {
-      return file == null
-          ? forDevelopment(overrides)
-          : forCluster(RaftProperties.load(file, overrides));
+      ServerSettings settings =
+          file == null ? forDevelopment(overrides) : forCluster(load(file, overrides));
+      Structures.Builder unused = settings.structures(); // It finds the mistakes in the limits.
+      return settings;
     } catch (IllegalArgumentException e) {
       throw new UsageException(Output.reasonOf(e));
     }
+  }
+
+  private static RaftProperties load(@Nullable Path file, Map<String, String> overrides)
+      throws IOException {
+    return ToolProperties.read(
+        RaftProperties.class,
+        file,
+        overrides,
+        LIMITS.stream().map(Setting::name).toList());
   }
 
   private static ServerSettings forCluster(RaftProperties properties) {
@@ -62,11 +84,11 @@ record ServerSettings(RaftProperties properties, ToolProperties values, boolean 
     return new ServerSettings(properties, values, isExposed);
   }
 
-  private static ServerSettings forDevelopment(Map<String, String> overrides) {
+  private static ServerSettings forDevelopment(Map<String, String> overrides) throws IOException {
     Map<String, String> all = new HashMap<>(
         Map.of("id", "local", "cluster", "development", "transport.listen", "127.0.0.1:7100"));
     all.putAll(overrides);
-    RaftProperties properties = RaftProperties.of(all);
+    RaftProperties properties = load(null, all);
     ToolProperties values = ToolProperties.of(properties);
     require(
         !values.hasSeeds() && values.dataDirectory() == null && isOnLoopback(values),
@@ -95,6 +117,10 @@ record ServerSettings(RaftProperties properties, ToolProperties values, boolean 
     require(!resolved.isUnresolved(), "cannot listen on " + address + ": the host is unknown");
     require(address.port() != 0, "cannot listen on " + address + ": callers need a fixed port");
     return resolved;
+  }
+
+  Structures.Builder structures() {
+    return values.given().apply(LIMITS, Structures.builder().clients());
   }
 
   /** Starts the server, without its group. */

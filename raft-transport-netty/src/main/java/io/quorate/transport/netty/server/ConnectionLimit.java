@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Limits the number of connections that others open to this server, so that file descriptors remain
- * for the log. Confined to the event loop, except for {@link #finding}.
+ * for the log. Confined to the event loop, except for {@link #finding} and
+ * {@link #connectedClients}.
  *
  * <p>Strangers must not lock out members. So clients get three quarters of the connections. If all
  * connections are in use, a new one replaces the oldest one whose other end has proved nothing.
@@ -36,6 +37,8 @@ final class ConnectionLimit {
 
   /** Time at which a client was last refused, or null. */
   private volatile @Nullable Long refusedAt;
+
+  private volatile int connectedClients;
 
   ConnectionLimit(int max) {
     this.max = max;
@@ -67,8 +70,17 @@ final class ConnectionLimit {
     }
     if (strangers.remove(connection)) {
       (isFull ? reserved : clients).add(connection);
+      countClients();
     }
     return true;
+  }
+
+  int connectedClients() {
+    return connectedClients;
+  }
+
+  private void countClients() {
+    connectedClients = clients.size() + reserved.size();
   }
 
   /** Returns a finding if a client was refused in the last minute, or null. */
@@ -99,5 +111,6 @@ final class ConnectionLimit {
     clients.remove(connection);
     members.remove(connection);
     reserved.remove(connection);
+    countClients();
   }
 }

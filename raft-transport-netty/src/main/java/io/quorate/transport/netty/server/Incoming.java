@@ -107,6 +107,11 @@ final class Incoming implements HandshakeAcceptor.Reception {
     return limit.finding(local.self(), System.nanoTime());
   }
 
+  /** Any thread may call this method. */
+  int connectedClients() {
+    return limit.connectedClients();
+  }
+
   /** Closes the connections of servers that have proved nothing, but can do so now. */
   void requireProofs() {
     Map.copyOf(unproved).forEach((connection, caller) -> {

@@ -248,6 +248,10 @@ public final class RunningTransport {
     return findings;
   }
 
+  public int connectedClients() {
+    return incoming.connectedClients();
+  }
+
   public void close() {
     closed = true;
     network.shutdown();

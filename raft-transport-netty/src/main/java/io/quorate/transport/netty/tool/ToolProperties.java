@@ -5,14 +5,17 @@ import static java.util.Objects.requireNonNull;
 
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NodeAddress;
+import io.quorate.transport.netty.properties.GivenSettings;
 import io.quorate.transport.netty.settings.NetworkSettings;
 import io.quorate.transport.netty.threads.Threads;
 import io.quorate.transport.netty.tls.TlsLayer;
 import java.io.IOException;
+import java.lang.invoke.MethodHandles;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The values of a {@code RaftProperties} that {@code quorate server} checks before its start. */
@@ -21,17 +24,39 @@ public record ToolProperties(
     @Nullable Path dataDirectory,
     boolean hasSeeds,
     boolean opensAdministration,
-    NetworkSettings network) {
-  private static volatile @Nullable Function<Object, ToolProperties> accessor;
+    NetworkSettings network,
+    GivenSettings given) {
+  private static volatile @Nullable Accessor accessor;
+
+  /** The private parts of {@code RaftProperties}, on whose type no subpackage may depend. */
+  public interface Accessor {
+    ToolProperties valuesOf(Object raftProperties);
+
+    /** Returns {@code RaftProperties} that accept further names, which only the caller applies. */
+    Object read(@Nullable Path file, Map<?, ?> overrides, List<String> furtherNames)
+        throws IOException;
+  }
 
   /** Takes the access to the values of {@code RaftProperties}, while that class initializes. */
-  public static void setAccessor(Function<Object, ToolProperties> ofRaftProperties) {
+  public static void setAccessor(Accessor ofRaftProperties) {
     accessor = ofRaftProperties;
   }
 
   /** Returns the values of a {@code RaftProperties}, on whose type no subpackage may depend. */
   public static ToolProperties of(Object raftProperties) {
-    return requireNonNull(accessor).apply(raftProperties);
+    return requireNonNull(accessor).valuesOf(raftProperties);
+  }
+
+  /** Reads a file, or only the overrides if it is null; see {@link Accessor#read}. */
+  public static <T> T read(
+      Class<T> raftProperties, @Nullable Path file, Map<?, ?> overrides, List<String> furtherNames)
+      throws IOException {
+    try {
+      MethodHandles.lookup().ensureInitialized(raftProperties);
+    } catch (IllegalAccessException e) {
+      throw new IllegalArgumentException(e);
+    }
+    return raftProperties.cast(requireNonNull(accessor).read(file, overrides, furtherNames));
   }
 
   public String cluster() {
