@@ -15,6 +15,9 @@ import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.lang.invoke.MethodHandleProxies;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Type;
 import java.net.UnixDomainSocketAddress;
@@ -24,6 +27,7 @@ import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -79,7 +83,7 @@ public final class Driver {
     Codec<Object> resultCodec = results.isEmpty() ? null : new NamedPart(results).codec();
     Object created = open(Slot.MAIN).machine();
     if (codec.isEmpty() && created.getClass().getName().equals(TYPED)) {
-      this.batch = ofTypedService(call(created, "service"), pulse);
+      this.batch = ofTypedMachine(created, pulse);
     } else if (codec.isEmpty()) {
       SpringParts spring = stateMachine instanceof SpringParts found ? found : new SpringParts();
       // Only the bean tells the type arguments of a generic class or a lambda.
@@ -91,14 +95,19 @@ public final class Driver {
   }
 
   @SuppressWarnings("unchecked") // The codecs are those of this state machine.
-  private static Batch ofTypedService(Object service, Pulse pulse) throws Exception {
-    Codec<Object> commands = (Codec<Object>) call(service, "commandCodec");
+  private static Batch ofTypedMachine(Object machine, Pulse pulse) throws Exception {
+    Object service = machine.getClass().getMethod("service").invoke(machine);
+    Codec<Object> commands = get(service, "commandCodec", Codec.class);
     Codec<Object> results = (Codec<Object>) (Codec<?>) Codec.bytes();
-    return new Batch(commands, results, (Class<?>) call(service, "commandType"), pulse);
+    return new Batch(commands, results, get(service, "commandType", Class.class), pulse);
   }
 
-  private static Object call(Object target, String method) throws ReflectiveOperationException {
-    return target.getClass().getMethod(method).invoke(target);
+  /** {@code getMethod} would load the types of all methods, and so the optional transport. */
+  private static <T> T get(Object target, String method, Class<T> result)
+      throws ReflectiveOperationException {
+    var getter = MethodHandles.publicLookup().bind(target, method, MethodType.methodType(result));
+    return result.cast(
+        MethodHandleProxies.asInterfaceInstance(Supplier.class, getter).get());
   }
 
   /**
