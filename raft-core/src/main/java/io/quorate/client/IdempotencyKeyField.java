@@ -2,6 +2,7 @@
 package io.quorate.client;
 
 import io.quorate.model.Bytes;
+import io.quorate.wire.ClientFieldNumbers;
 import io.quorate.wire.Fields;
 
 /**
@@ -10,8 +11,8 @@ import io.quorate.wire.Fields;
  * that the keys are on.
  */
 public final class IdempotencyKeyField {
-  static final int NUMBER = Fields.FIRST_REQUIRED;
-  private static final int KEYS_ON = 42;
+  static final int NUMBER = ClientFieldNumbers.IDEMPOTENCY_KEY;
+  private static final int KEYS_ON = ClientFieldNumbers.KEYS_ON;
 
   /** The fields of a request with such a command. */
   public static final Fields FIELDS = Fields.NONE.with(NUMBER, Bytes.EMPTY);

@@ -8,6 +8,7 @@ import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.text.LegacyPhrases;
+import io.quorate.wire.ClientFieldNumbers;
 import io.quorate.wire.Fields;
 import io.quorate.wire.WireReader;
 import io.quorate.wire.WireWriter;
@@ -28,19 +29,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class IdentityFields {
   /** In a request, the expected identity, or nothing for any. In a response, that of the server. */
-  private static final int IDENTITY = 30;
+  private static final int IDENTITY = ClientFieldNumbers.IDENTITY;
 
   /** The identities of the groups in an {@link OverviewPage}, each after its group. */
-  private static final int LISTED = 31;
+  private static final int LISTED = ClientFieldNumbers.LISTED_IDENTITIES;
 
   /** In a refusal, the {@link FormerMembership} under the expected identity. */
-  private static final int FORMER = 32;
+  private static final int FORMER = ClientFieldNumbers.FORMER_MEMBERSHIP;
 
   /** In a refusal, the id of a server that does not run the group. */
-  private static final int WITHOUT_GROUP = 33;
+  private static final int WITHOUT_GROUP = ClientFieldNumbers.SERVER_WITHOUT_GROUP;
 
   /** An expected identity and its group. Earlier releases refuse such a request. */
-  static final int DEMANDED = 1_010;
+  static final int DEMANDED = ClientFieldNumbers.DEMANDED_IDENTITY;
 
   /** The fields of a request that any server may carry out, and that asks for its identity. */
   public static final Fields ANY = Fields.NONE.with(IDENTITY, Bytes.EMPTY);

@@ -2,6 +2,7 @@
 package io.quorate.client;
 
 import io.quorate.model.Bytes;
+import io.quorate.wire.ClientFieldNumbers;
 
 /**
  * The field that marks a request for the status as one of a client up to preview 3. The tool of
@@ -9,7 +10,7 @@ import io.quorate.model.Bytes;
  * transport adds the field, because only the handshake tells the release of a client.
  */
 public final class LegacyClientField {
-  private static final int NUMBER = 23;
+  private static final int NUMBER = ClientFieldNumbers.LEGACY_CLIENT;
 
   private LegacyClientField() {}
 

@@ -4,6 +4,7 @@ package io.quorate.client;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
+import io.quorate.wire.ClientFieldNumbers;
 import io.quorate.wire.WireReader;
 import io.quorate.wire.WireWriter;
 import java.util.List;
@@ -20,7 +21,7 @@ import java.util.TreeMap;
  * @param joiners servers that wait for their votes; empty once the change cannot be cancelled
  */
 public record PendingChange(String description, long term, long lastIndex, List<Joiner> joiners) {
-  private static final int FIELD = 36;
+  private static final int FIELD = ClientFieldNumbers.PENDING_CHANGES;
 
   /**
    * A server that catches up.

@@ -3,6 +3,7 @@ package io.quorate.client;
 
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.model.Bytes;
+import io.quorate.wire.ClientFieldNumbers;
 import io.quorate.wire.Fields;
 import io.quorate.wire.WireReader;
 import io.quorate.wire.WireWriter;
@@ -13,7 +14,7 @@ import io.quorate.wire.WireWriter;
  * passed on that command.
  */
 public final class PredecessorField {
-  private static final int NUMBER = 40;
+  private static final int NUMBER = ClientFieldNumbers.PREDECESSOR;
   private static final Fields ADJACENT = Fields.NONE.with(NUMBER, encode(1));
   private static final Fields MISSING = Fields.NONE.with(NUMBER, Bytes.EMPTY);
   private static final Bytes REASON = Bytes.utf8("it waits for an earlier command of this client");

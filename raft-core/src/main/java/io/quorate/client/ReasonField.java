@@ -5,6 +5,7 @@ import io.quorate.FailureReason;
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.model.Bytes;
 import io.quorate.text.LegacyPhrases;
+import io.quorate.wire.ClientFieldNumbers;
 import io.quorate.wire.Fields;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * is in vain (8). An answer without the field is judged by the {@link LegacyPhrases}.
  */
 public final class ReasonField {
-  private static final int NUMBER = 41;
+  private static final int NUMBER = ClientFieldNumbers.REASON;
   private static final int BYTES = 1 + Long.BYTES;
 
   /** The reasons by their codes. Add only at the end. */

@@ -5,6 +5,7 @@ import io.quorate.message.ExtensionMessage;
 import io.quorate.model.Bytes;
 import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
+import io.quorate.wire.ExtensionKinds;
 import io.quorate.wire.Fields;
 import io.quorate.wire.WireReader;
 import io.quorate.wire.WireWriter;
@@ -21,10 +22,10 @@ import io.quorate.wire.WireWriter;
  */
 public record RelayedStatus(long number, Bytes content) {
   /** {@link ExtensionMessage#kind} of the question. */
-  public static final int QUESTION = 12;
+  public static final int QUESTION = ExtensionKinds.STATUS_QUESTION;
 
   /** {@link ExtensionMessage#kind} of the answer. */
-  public static final int ANSWER = 13;
+  public static final int ANSWER = ExtensionKinds.STATUS_ANSWER;
 
   private static final String SUBJECT = "a relayed status";
 

@@ -3,11 +3,12 @@ package io.quorate.client;
 
 import io.quorate.model.Bytes;
 import io.quorate.text.Release;
+import io.quorate.wire.ClientFieldNumbers;
 import java.util.Optional;
 
 /** The optional field beside an {@link OverviewPage} that names the release of its server. */
 public final class ReleaseField {
-  private static final int FIELD = 39;
+  private static final int FIELD = ClientFieldNumbers.RELEASE;
 
   private ReleaseField() {}
 

@@ -2,6 +2,7 @@
 package io.quorate.client;
 
 import io.quorate.model.Bytes;
+import io.quorate.wire.ClientFieldNumbers;
 import io.quorate.wire.Fields;
 
 /** The choices of a client that travel as empty, optional fields of a request. */
@@ -10,25 +11,25 @@ public enum RequestFlag {
    * The client insists on a membership change. A server that ignores this can at most refuse the
    * change.
    */
-  SKIP_CHECKS(20),
+  SKIP_CHECKS(ClientFieldNumbers.SKIP_CHECKS),
 
   /**
    * The operator has chosen the server for a backup. A server that ignores this refuses no backup
    * because of its state.
    */
-  NAMED_BACKUP_SERVER(21),
+  NAMED_BACKUP_SERVER(ClientFieldNumbers.NAMED_BACKUP_SERVER),
 
   /**
    * The client accepts a backup that no quorum has confirmed. A server that ignores this can at
    * most fail to take the backup.
    */
-  UNCONFIRMED_BACKUP(22),
+  UNCONFIRMED_BACKUP(ClientFieldNumbers.UNCONFIRMED_BACKUP),
 
   /**
    * The client takes the finding {@code degraded}, for which the CLI of preview 6 or earlier would
    * exit with 1. A server that ignores this has no such finding.
    */
-  ADVISORIES(24);
+  ADVISORIES(ClientFieldNumbers.ADVISORIES);
 
   private final int number;
 

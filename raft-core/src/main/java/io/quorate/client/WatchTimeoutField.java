@@ -2,6 +2,7 @@
 package io.quorate.client;
 
 import io.quorate.model.Bytes;
+import io.quorate.wire.ClientFieldNumbers;
 import io.quorate.wire.Fields;
 import io.quorate.wire.WireReader;
 import io.quorate.wire.WireWriter;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * If the condition does not hold by then, the outcome is {@code DONE_WITH_NULL}.
  */
 public final class WatchTimeoutField {
-  static final int NUMBER = Fields.FIRST_REQUIRED + 1;
+  static final int NUMBER = ClientFieldNumbers.WATCH_TIMEOUT;
 
   /** Longest wait. Up to preview 6, a server waits at most for the timeout of the request. */
   public static final int MAX_MILLIS = 60_000;

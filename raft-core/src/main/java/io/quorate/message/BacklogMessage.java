@@ -4,6 +4,7 @@ package io.quorate.message;
 import io.quorate.model.Internal;
 import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
+import io.quorate.wire.ExtensionKinds;
 import io.quorate.wire.Fields;
 import io.quorate.wire.WireReader;
 import io.quorate.wire.WireWriter;
@@ -23,10 +24,10 @@ import io.quorate.wire.WireWriter;
 @SuppressWarnings("InvalidBlockTag")
 public sealed interface BacklogMessage {
   /** {@link ExtensionMessage#kind} of a {@link Question}. */
-  int QUESTION = 5;
+  int QUESTION = ExtensionKinds.BACKLOG_QUESTION;
 
   /** {@link ExtensionMessage#kind} of an {@link Answer}. */
-  int ANSWER = 6;
+  int ANSWER = ExtensionKinds.BACKLOG_ANSWER;
 
   /**
    * The question of a follower to its leader.

@@ -4,6 +4,7 @@ package io.quorate.message;
 import io.quorate.model.Internal;
 import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
+import io.quorate.wire.ExtensionKinds;
 import io.quorate.wire.Fields;
 import io.quorate.wire.WireReader;
 import io.quorate.wire.WireWriter;
@@ -23,7 +24,7 @@ import io.quorate.wire.WireWriter;
 @SuppressWarnings("InvalidBlockTag")
 public record PatienceMessage(long delayNanos) {
   /** The {@link ExtensionMessage#kind}. */
-  private static final int KIND = 7;
+  private static final int KIND = ExtensionKinds.COMMIT_DELAY;
 
   /** Returns whether a message has this kind. */
   public static boolean isIn(ExtensionMessage message) {

@@ -4,6 +4,7 @@ package io.quorate.message;
 import io.quorate.model.Internal;
 import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
+import io.quorate.wire.ExtensionKinds;
 import io.quorate.wire.Fields;
 import io.quorate.wire.WireReader;
 import io.quorate.wire.WireWriter;
@@ -24,7 +25,7 @@ import io.quorate.wire.WireWriter;
 @SuppressWarnings("InvalidBlockTag")
 public record ReadQuestion(long request, long diskId) {
   /** The {@link ExtensionMessage#kind}. */
-  private static final int KIND = 24;
+  private static final int KIND = ExtensionKinds.READ_QUESTION;
 
   /** Size up to which the content has no {@link Message#weight}, like a {@link ReadIndex}. */
   static final int WEIGHTLESS_BYTES = 64;

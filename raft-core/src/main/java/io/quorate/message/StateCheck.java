@@ -5,6 +5,7 @@ import io.quorate.model.Internal;
 import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
 import io.quorate.model.StateDigest;
+import io.quorate.wire.ExtensionKinds;
 import io.quorate.wire.Fields;
 import io.quorate.wire.WireReader;
 import io.quorate.wire.WireWriter;
@@ -25,10 +26,10 @@ import io.quorate.wire.WireWriter;
 @SuppressWarnings("InvalidBlockTag")
 public sealed interface StateCheck {
   /** {@link ExtensionMessage#kind} of a {@link Report}. */
-  int REPORT = 3;
+  int REPORT = ExtensionKinds.DIGEST_REPORT;
 
   /** {@link ExtensionMessage#kind} of a {@link Verdict}. */
-  int VERDICT = 4;
+  int VERDICT = ExtensionKinds.DIGEST_VERDICT;
 
   /**
    * The reason why a state counts as wrong.

@@ -4,6 +4,7 @@ package io.quorate.message;
 import io.quorate.model.Internal;
 import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
+import io.quorate.wire.ExtensionKinds;
 import io.quorate.wire.Fields;
 import io.quorate.wire.WireReader;
 import io.quorate.wire.WireWriter;
@@ -33,23 +34,23 @@ public record WaitMessage(Signal type, long askedAt, long lastIndex) {
   @Internal
   public enum Signal {
     /** A question: the sender's work waits. */
-    WAITING(14),
+    WAITING(ExtensionKinds.WAIT_QUESTION),
     /** The same question of a sender that wants to replace the leader. */
-    CHALLENGE(15),
+    CHALLENGE(ExtensionKinds.WAIT_CHALLENGE),
     /** An answer: nothing waits on the sender. */
-    SERVING(16),
+    SERVING(ExtensionKinds.WAIT_SERVING),
     /** An answer: the sender's work waits too. */
-    WAITING_TOO(17),
+    WAITING_TOO(ExtensionKinds.WAIT_WAITING_TOO),
     /** The same answer of a leader that commits promptly, but waits for its state machine. */
-    APPLYING(18),
+    APPLYING(ExtensionKinds.WAIT_APPLYING),
     /** The same answer of a voter that would vote for the challenger. */
-    SUPPORT(19),
+    SUPPORT(ExtensionKinds.WAIT_SUPPORT),
     /**
      * To the leader: nothing waits on the sender, which would lead for the sake of a challenger.
      */
-    OFFER(22),
+    OFFER(ExtensionKinds.WAIT_OFFER),
     /** To the leader of an earlier term, which still sends: nothing waits on the sender. */
-    REPLACED(23);
+    REPLACED(ExtensionKinds.WAIT_REPLACED);
 
     /** The {@link ExtensionMessage#kind}. */
     private final int kind;

@@ -4,6 +4,7 @@ package io.quorate.runtime.feature;
 import io.quorate.message.ExtensionMessage;
 import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
+import io.quorate.wire.ExtensionKinds;
 import io.quorate.wire.Fields;
 import io.quorate.wire.WireReader;
 import io.quorate.wire.WireWriter;
@@ -20,10 +21,10 @@ import java.util.Set;
  */
 record FeatureMessage(long askedAt, Set<Feature> features) {
   /** {@link ExtensionMessage#kind} of the question. */
-  static final int QUESTION = 1;
+  static final int QUESTION = ExtensionKinds.FEATURE_QUESTION;
 
   /** {@link ExtensionMessage#kind} of the answer. */
-  static final int ANSWER = 2;
+  static final int ANSWER = ExtensionKinds.FEATURE_ANSWER;
 
   private static final String SUBJECT = "the list of features";
 

@@ -5,6 +5,7 @@ import io.quorate.message.ExtensionMessage;
 import io.quorate.model.GroupId;
 import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
+import io.quorate.wire.ExtensionKinds;
 import io.quorate.wire.Fields;
 import io.quorate.wire.WireReader;
 import io.quorate.wire.WireWriter;
@@ -39,10 +40,10 @@ record GroupDataMessage(Map<GroupId, State> groups) {
   }
 
   /** {@link ExtensionMessage#kind} of the question. */
-  static final int QUESTION = 20;
+  static final int QUESTION = ExtensionKinds.GROUP_DATA_QUESTION;
 
   /** {@link ExtensionMessage#kind} of the answer. */
-  static final int ANSWER = 21;
+  static final int ANSWER = ExtensionKinds.GROUP_DATA_ANSWER;
 
   private static final String SUBJECT = "the list of groups";
 
