@@ -54,7 +54,6 @@ public final class CommandFailedException extends RaftException {
    * @hidden
    */
   @Internal
-  @SuppressWarnings("InvalidBlockTag")
   public static CommandFailedException ofRefusal(String reason, @Nullable Throwable cause) {
     return new CommandFailedException(REFUSED, reason, cause, /* isInvalid= */ false);
   }
@@ -66,7 +65,6 @@ public final class CommandFailedException extends RaftException {
    * @hidden
    */
   @Internal
-  @SuppressWarnings("InvalidBlockTag")
   public static CommandFailedException ofInvalid(String reason, Throwable cause) {
     return new CommandFailedException(REFUSED, reason, cause, /* isInvalid= */ true);
   }
@@ -77,7 +75,6 @@ public final class CommandFailedException extends RaftException {
    * @hidden
    */
   @Internal
-  @SuppressWarnings("InvalidBlockTag")
   public boolean isInvalid() {
     return isInvalid;
   }

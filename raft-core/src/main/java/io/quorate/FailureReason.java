@@ -9,7 +9,6 @@ import io.quorate.model.Internal;
  * @hidden
  */
 @Internal
-@SuppressWarnings("InvalidBlockTag")
 public enum FailureReason {
   /** No code depends on the reason. */
   OTHER,

@@ -28,7 +28,6 @@ public final class NotLeaderException extends RaftException {
    * @hidden
    */
   @Internal
-  @SuppressWarnings("InvalidBlockTag")
   public static NotLeaderException ofRemovedServer() {
     return new NotLeaderException("the cluster has removed this server", null);
   }
@@ -39,7 +38,6 @@ public final class NotLeaderException extends RaftException {
    * @hidden
    */
   @Internal
-  @SuppressWarnings("InvalidBlockTag")
   public static NotLeaderException ofNonMember(String why) {
     return new NotLeaderException(
         "no leader is known, because this server is no member: " + why
@@ -55,7 +53,6 @@ public final class NotLeaderException extends RaftException {
    * @hidden
    */
   @Internal
-  @SuppressWarnings("InvalidBlockTag")
   public static NotLeaderException ofCommand(
       NodeId self, @Nullable NodeId leader, @Nullable String why) {
     return new NotLeaderException(

@@ -27,7 +27,6 @@ import java.util.TreeMap;
  * @hidden
  */
 @Internal
-@SuppressWarnings("InvalidBlockTag")
 public final class OfflineRepair implements AutoCloseable {
   private final Path directory;
   private final NodeId self;

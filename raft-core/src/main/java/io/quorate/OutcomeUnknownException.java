@@ -38,7 +38,6 @@ public final class OutcomeUnknownException extends RaftException {
    * @hidden
    */
   @Internal
-  @SuppressWarnings("InvalidBlockTag")
   public static OutcomeUnknownException ofLostResult() {
     return new OutcomeUnknownException(
         "the cluster has handled the command, but no longer knows its result", true);
@@ -51,7 +50,6 @@ public final class OutcomeUnknownException extends RaftException {
    * @hidden
    */
   @Internal
-  @SuppressWarnings("InvalidBlockTag")
   public static OutcomeUnknownException ofRepeat() {
     return REPEAT;
   }

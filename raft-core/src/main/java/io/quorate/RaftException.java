@@ -88,7 +88,6 @@ public abstract sealed class RaftException extends RuntimeException
    * @hidden
    */
   @Internal
-  @SuppressWarnings("InvalidBlockTag")
   public static <E extends RaftException> E withReason(FailureReason reason, E failure) {
     ((RaftException) failure).failureReason = reason;
     return failure;
@@ -100,7 +99,6 @@ public abstract sealed class RaftException extends RuntimeException
    * @hidden
    */
   @Internal
-  @SuppressWarnings("InvalidBlockTag")
   public static FailureReason reasonOf(Throwable failure) {
     return failure instanceof RaftException own && own.failureReason != null
         ? own.failureReason

@@ -50,7 +50,6 @@ public final class StatePosition {
    * @hidden
    */
   @Internal
-  @SuppressWarnings("InvalidBlockTag")
   public static StatePosition of(String cluster, long index, long term, int version) {
     return new StatePosition(cluster, index, term, version);
   }

@@ -61,7 +61,6 @@ public final class StoppedServer implements AutoCloseable {
    * @hidden
    */
   @Internal
-  @SuppressWarnings("InvalidBlockTag")
   public static StoppedServer openUntilDamage(Path dataDirectory) throws IOException {
     NodeId id = ServerDirectory.owner(dataDirectory);
     new DirectoryCheck(dataDirectory).requireSnapshots();
@@ -136,7 +135,6 @@ public final class StoppedServer implements AutoCloseable {
    * @hidden
    */
   @Internal
-  @SuppressWarnings("InvalidBlockTag")
   public void requireWholeLog() throws IOException {
     if (damage != null) {
       throw new IOException(
@@ -150,7 +148,6 @@ public final class StoppedServer implements AutoCloseable {
    * @hidden
    */
   @Internal
-  @SuppressWarnings("InvalidBlockTag")
   public Backup backup(GroupId group, Path file) throws IOException {
     return rescue().backup(group, file);
   }
@@ -163,7 +160,6 @@ public final class StoppedServer implements AutoCloseable {
    * @hidden
    */
   @Internal
-  @SuppressWarnings("InvalidBlockTag")
   public record SnapshotRepair(List<Path> setAside, List<Path> needed) {}
 
   /**
@@ -172,7 +168,6 @@ public final class StoppedServer implements AutoCloseable {
    * @hidden
    */
   @Internal
-  @SuppressWarnings("InvalidBlockTag")
   public static SnapshotRepair repairSnapshots(Path dataDirectory) throws IOException {
     try (StoppedServer server = open(dataDirectory)) {
       // The older entries are needed again.

@@ -37,7 +37,6 @@ import java.util.zip.CRC32C;
  * @hidden
  */
 @Internal
-@SuppressWarnings("InvalidBlockTag")
 public record BackupSet(
     Path directory, String cluster, String source, SortedSet<GroupId> groups, boolean isComplete) {
   private static final String FORMAT = "quorate backup 1";

@@ -23,7 +23,6 @@ import java.util.zip.CRC32C;
  * @hidden
  */
 @Internal
-@SuppressWarnings("InvalidBlockTag")
 public final class BackupWriter implements AutoCloseable {
   /**
    * Reads the content of a snapshot.
@@ -31,7 +30,6 @@ public final class BackupWriter implements AutoCloseable {
    * @hidden
    */
   @Internal
-  @SuppressWarnings("InvalidBlockTag")
   @FunctionalInterface
   public interface Source {
     /** Returns some bytes of the content from this offset on, at least one. */
@@ -44,7 +42,6 @@ public final class BackupWriter implements AutoCloseable {
    * @hidden
    */
   @Internal
-  @SuppressWarnings("InvalidBlockTag")
   public static final class DamagedContentException extends IOException {
     private static final long serialVersionUID = 1;
 

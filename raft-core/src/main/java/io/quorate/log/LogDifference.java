@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  * @hidden
  */
 @Internal
-@SuppressWarnings("InvalidBlockTag")
 public record LogDifference(
     @Nullable EntryId lastCommon,
     List<Run> first,
@@ -36,7 +35,6 @@ public record LogDifference(
    * @hidden
    */
   @Internal
-  @SuppressWarnings("InvalidBlockTag")
   public enum Side {
     FIRST,
     SECOND
@@ -48,7 +46,6 @@ public record LogDifference(
    * @hidden
    */
   @Internal
-  @SuppressWarnings("InvalidBlockTag")
   public record Run(long from, long through, long term) {}
 
   /** Returns whether both logs go on after the last common entry, with different entries. */

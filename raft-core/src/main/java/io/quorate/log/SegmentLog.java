@@ -185,7 +185,7 @@ public final class SegmentLog implements LogStorage {
    */
   @Internal
   // Users cannot call this method, because they cannot use LogFiles.
-  @SuppressWarnings({"exports", "InvalidBlockTag"})
+  @SuppressWarnings("exports")
   public static SegmentLog open(LogFiles files, long segmentBytes, RandomGenerator random)
       throws IOException {
     SegmentLog log = openUnverified(files, SegmentSize.of(segmentBytes), random);
@@ -231,7 +231,6 @@ public final class SegmentLog implements LogStorage {
    * @hidden
    */
   @Internal
-  @SuppressWarnings("InvalidBlockTag")
   public void limitIndex(long bytes) {
     index.setBudget(new IndexBudget(bytes, segments.capacity()));
   }

@@ -117,7 +117,6 @@ public final class StoppedLog implements AutoCloseable {
    * @hidden
    */
   @Internal
-  @SuppressWarnings("InvalidBlockTag")
   public static StoppedLog openUnlocked(Path directory, Consumer<IOException> onDamage)
       throws IOException {
     requireLog(directory);

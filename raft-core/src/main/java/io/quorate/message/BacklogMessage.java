@@ -21,7 +21,6 @@ import io.quorate.wire.WireWriter;
  * @hidden
  */
 @Internal
-@SuppressWarnings("InvalidBlockTag")
 public sealed interface BacklogMessage {
   /** {@link ExtensionMessage#kind} of a {@link Question}. */
   int QUESTION = ExtensionKinds.BACKLOG_QUESTION;

@@ -21,7 +21,6 @@ import io.quorate.wire.WireWriter;
  * @hidden
  */
 @Internal
-@SuppressWarnings("InvalidBlockTag")
 public record PatienceMessage(long delayNanos) {
   /** The {@link ExtensionMessage#kind}. */
   private static final int KIND = ExtensionKinds.COMMIT_DELAY;

@@ -22,7 +22,6 @@ import io.quorate.wire.WireWriter;
  * @hidden
  */
 @Internal
-@SuppressWarnings("InvalidBlockTag")
 public record ReadQuestion(long request, long diskId) {
   /** The {@link ExtensionMessage#kind}. */
   private static final int KIND = ExtensionKinds.READ_QUESTION;

@@ -23,7 +23,6 @@ import io.quorate.wire.WireWriter;
  * @hidden
  */
 @Internal
-@SuppressWarnings("InvalidBlockTag")
 public sealed interface StateCheck {
   /** {@link ExtensionMessage#kind} of a {@link Report}. */
   int REPORT = ExtensionKinds.DIGEST_REPORT;

@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  * @hidden
  */
 @Internal
-@SuppressWarnings("InvalidBlockTag")
 public record WaitMessage(Signal type, long askedAt, long lastIndex) {
   /**
    * What the sender says.

@@ -18,7 +18,6 @@ import java.nio.ByteBuffer;
  * @hidden
  */
 @Internal
-@SuppressWarnings("InvalidBlockTag")
 public record CommandOutcome(long index, boolean failed, String reason) {
   private static final int MAX_REASON = 4096;
 

@@ -13,7 +13,6 @@ package io.quorate.model;
  * @hidden
  */
 @Internal
-@SuppressWarnings("InvalidBlockTag")
 public enum DiskOrigin {
   /** The disk began with the configuration of a new cluster. */
   BOOTSTRAP,
@@ -33,7 +32,6 @@ public enum DiskOrigin {
    * @hidden
    */
   @Internal
-  @SuppressWarnings("InvalidBlockTag")
   public static final long MIN_DRAWN = 4;
 
   /** Returns the id of a new disk with this origin, from a random number. */

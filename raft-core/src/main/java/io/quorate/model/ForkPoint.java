@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  * @hidden
  */
 @Internal
-@SuppressWarnings("InvalidBlockTag")
 public record ForkPoint(
     NodeId self,
     long diskId,

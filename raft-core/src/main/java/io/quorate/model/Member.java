@@ -45,7 +45,6 @@ public record Member(
    * @hidden
    */
   @Internal
-  @SuppressWarnings("InvalidBlockTag")
   public static final long ANY_DISK = 1;
 
   /**
@@ -55,7 +54,6 @@ public record Member(
    * @hidden
    */
   @Internal
-  @SuppressWarnings("InvalidBlockTag")
   public static final long RETURNING = 3;
 
   /**
@@ -64,7 +62,6 @@ public record Member(
    * @hidden
    */
   @Internal
-  @SuppressWarnings("InvalidBlockTag")
   public static final int EVERY_VERSION = Integer.MAX_VALUE;
 
   /** A member about which nothing is known. */

@@ -11,7 +11,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @Internal
 @NullMarked
-@SuppressWarnings("InvalidBlockTag")
 public final class TwoClusters {
   private TwoClusters() {}
 

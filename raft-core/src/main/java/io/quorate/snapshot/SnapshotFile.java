@@ -27,7 +27,6 @@ import org.jspecify.annotations.Nullable;
  * @hidden
  */
 @Internal
-@SuppressWarnings("InvalidBlockTag")
 public final class SnapshotFile {
   private static final int PART_BYTES = 1 << 20;
 

@@ -28,7 +28,6 @@ import java.util.stream.Stream;
  * @hidden
  */
 @Internal
-@SuppressWarnings("InvalidBlockTag")
 public final class DirectorySearch {
   private static final int LEVELS = 2;
   private static final int MAX_NAMES_PER_DIRECTORY = 10_000;

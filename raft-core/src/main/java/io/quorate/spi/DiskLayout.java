@@ -21,7 +21,6 @@ import java.util.stream.Stream;
  * @hidden
  */
 @Internal
-@SuppressWarnings("InvalidBlockTag")
 public enum DiskLayout {
   /** The directory of a {@code RocksDbLogStorage}. */
   ROCKSDB_LOG,

@@ -16,7 +16,6 @@ import java.util.function.LongSupplier;
  * @hidden
  */
 @Internal
-@SuppressWarnings("InvalidBlockTag")
 public final class LogLimit {
   private final LongSupplier clock;
   private final LogRateLimit budget;

@@ -22,7 +22,6 @@ import java.util.function.BooleanSupplier;
  * @hidden
  */
 @Internal
-@SuppressWarnings("InvalidBlockTag")
 public class RequestFuture<T> extends CompletableFuture<T> {
   private static final long MEMORY_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 

@@ -29,7 +29,6 @@ import java.util.zip.CRC32C;
  * @hidden
  */
 @Internal
-@SuppressWarnings("InvalidBlockTag")
 public record SnapshotFormat(String title, int version, String name) {
   private static final int PREFIX_BYTES = 16;
   private static final int CRC_BYTES = 4;

@@ -11,7 +11,6 @@ import io.quorate.model.Internal;
  */
 @Internal
 @Deprecated
-@SuppressWarnings("InvalidBlockTag")
 public final class WaitTimes {
   /** Creates the object. */
   public WaitTimes() {}

@@ -16,10 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Keeps {@link Internal} in step with the tag that takes a declaration out of the Javadoc. Error
- * Prone takes that standard tag for a mistake, so each declaration suppresses InvalidBlockTag.
- */
+/** Keeps {@link Internal} in step with the tag that takes a declaration out of the Javadoc. */
 class InternalTest {
   private static final Path REPOSITORY = Path.of(System.getProperty("basedir", "."), "..");
   private static final List<String> MODULES = List.of(

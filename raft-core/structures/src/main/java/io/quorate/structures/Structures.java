@@ -271,7 +271,6 @@ public final class Structures implements AutoCloseable {
    * @hidden
    */
   @Internal
-  @SuppressWarnings("InvalidBlockTag")
   public void limitWaits() {
     session.limitWaits(Thread.currentThread(), Acquisition.Wish::waits);
   }
@@ -282,7 +281,6 @@ public final class Structures implements AutoCloseable {
    * @hidden
    */
   @Internal
-  @SuppressWarnings("InvalidBlockTag")
   public void limitUntimedWaits() {
     session.limitWaits(Thread.currentThread(), Acquisition.Wish::waitsForEver);
   }

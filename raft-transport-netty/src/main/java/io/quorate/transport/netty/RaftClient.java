@@ -503,7 +503,6 @@ public final class RaftClient<C, R> implements AutoCloseable {
    * @hidden
    */
   @Internal
-  @SuppressWarnings("InvalidBlockTag")
   public CompletableFuture<Bytes> listLocks(boolean ofElections, String after) {
     return tool.listLocks(ofElections, after);
   }
@@ -514,7 +513,6 @@ public final class RaftClient<C, R> implements AutoCloseable {
    * @hidden
    */
   @Internal
-  @SuppressWarnings("InvalidBlockTag")
   public CompletableFuture<Boolean> releaseLock(String lock, long fence) {
     return tool.releaseLock(lock, fence);
   }
@@ -544,7 +542,6 @@ public final class RaftClient<C, R> implements AutoCloseable {
    * @hidden
    */
   @Internal
-  @SuppressWarnings("InvalidBlockTag")
   public CompletableFuture<Boolean> hasOtherGroups() {
     return tool.hasOtherGroups();
   }
@@ -555,7 +552,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
    * @hidden
    */
   @Internal
-  @SuppressWarnings({"InvalidBlockTag", "exports"})
+  @SuppressWarnings("exports")
   public CompletableFuture<Overview> overview(@Nullable GroupId only) {
     return tool.overview(only);
   }
@@ -566,7 +563,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
    * @hidden
    */
   @Internal
-  @SuppressWarnings({"InvalidBlockTag", "exports"})
+  @SuppressWarnings("exports")
   public LiveOverview liveOverview(@Nullable GroupId only) {
     return tool.liveOverview(only);
   }
@@ -577,7 +574,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
    * @hidden
    */
   @Internal
-  @SuppressWarnings({"InvalidBlockTag", "exports"})
+  @SuppressWarnings("exports")
   public ListedIdentities identities() {
     return tool.identities();
   }
@@ -588,7 +585,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
    * @hidden
    */
   @Internal
-  @SuppressWarnings({"InvalidBlockTag", "exports"})
+  @SuppressWarnings("exports")
   public CompletableFuture<ListedIdentities> compareGivenServers() {
     return tool.compareGivenServers();
   }
@@ -599,7 +596,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
    * @hidden
    */
   @Internal
-  @SuppressWarnings({"InvalidBlockTag", "exports"})
+  @SuppressWarnings("exports")
   public CompletableFuture<RelayRound.Result> relay(Overview direct, @Nullable GroupId only) {
     return tool.relay(direct, only);
   }
@@ -611,7 +608,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
    * @hidden
    */
   @Internal
-  @SuppressWarnings({"InvalidBlockTag", "exports"})
+  @SuppressWarnings("exports")
   public RaftClient<C, R> forGroup(GroupId group, Overview overview) {
     return new RaftClient<>(
         commands, results, timeout, client.forGroup(group, overview.addressesOf(group)));
@@ -747,7 +744,6 @@ public final class RaftClient<C, R> implements AutoCloseable {
      * @hidden
      */
     @Internal
-    @SuppressWarnings("InvalidBlockTag")
     public Builder<C, R> keepIdentity() {
       keepsIdentity = true;
       return this;

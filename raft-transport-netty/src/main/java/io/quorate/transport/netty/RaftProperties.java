@@ -155,7 +155,6 @@ public final class RaftProperties {
    * @hidden
    */
   @Internal
-  @SuppressWarnings("InvalidBlockTag")
   public Optional<Tls> tls() {
     return TlsSettings.read(given);
   }

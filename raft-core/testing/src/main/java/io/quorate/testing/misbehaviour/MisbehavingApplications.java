@@ -73,7 +73,6 @@ import java.util.stream.Stream;
  * @hidden
  */
 @Internal
-@SuppressWarnings("InvalidBlockTag")
 public final class MisbehavingApplications {
   private MisbehavingApplications() {}
 

@@ -15,7 +15,6 @@ import java.io.IOException;
  * @hidden
  */
 @Internal
-@SuppressWarnings("InvalidBlockTag")
 public interface Surroundings extends AutoCloseable {
   /** Returns a new transport that knows the addresses of the other servers. */
   Transport transport(NodeId self) throws IOException;
