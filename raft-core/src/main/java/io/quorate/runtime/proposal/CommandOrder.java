@@ -22,11 +22,32 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which commands the core gets in a batch, so that none overtakes an earlier one of its
- * sender. A command of this server waits for that in the {@link OrderedCommandQueue}. One of a
- * remote client goes back to that client, which alone knows whether it will retry the earlier one.
+ * sender. Suppose that a caller proposes A and then B without waiting. The leader refuses A because
+ * it is overloaded, and has room again when B arrives. If B went on, the retry of A would follow it
+ * in the log, and the older write would win.
  *
- * <p>While the window for forwarding is full, the commands of both kinds wait here, and the older
- * one goes first.
+ * <p>{@link #add} only collects the proposals of a batch. {@link #release} then sends each one down
+ * the first of these paths that fits:
+ *
+ * <pre>
+ *   command                  waits in       until
+ *   urgent, lacks no keys    nothing        it may overtake the others
+ *   own, keys are off        awaitingKeys   the idempotency keys are on; then it joins the queue
+ *   own                      queue          no earlier one can fall behind it, and the window has room
+ *   of a remote client       ofClients      the window has room
+ * </pre>
+ *
+ * <p>An own command is one of a caller on this server. It keeps its place in the
+ * {@link OrderedCommandQueue} until it ends, so B waits there for the retry of A. A remote client's
+ * B does not wait for A. It fails with an {@link OutOfOrderException} and goes back to the client,
+ * which alone knows whether it will retry A; see {@link ClientOrder}.
+ *
+ * <p>The window limits the bytes that a follower has forwarded without an answer, and a leader has
+ * none. When the window has room again, the older of the first own command and the first command of
+ * a client goes first, so that neither kind starves.
+ *
+ * <p>Only the loop of the group uses this class. If assertions are enabled, as in the simulation,
+ * each batch ends with {@link OrderedCommandQueue#invariantsHold}.
  */
 public final class CommandOrder<C, R> {
   private final OpenProposals<C, R> open;
@@ -47,13 +68,20 @@ public final class CommandOrder<C, R> {
   private final Predicate<PendingProposal<C, R>> isNext = this::isNext;
   private final Supplier<NotLeaderException> notTaken;
 
-  // The window for forwarding in this batch.
+  /** Another server leads in this batch, so the window applies. */
   private boolean forwards;
+
+  /** Bytes in the window, including the attempts of this batch. */
   private long unanswered;
+
+  /** A command has not fitted in this batch. A smaller one must not overtake it. */
   private boolean isFull;
 
+  // The term and the leader of the last batch. After a change, attempts on their way may be lost.
   private long term;
   private @Nullable NodeId leader;
+
+  /** Time at which {@link #tick} next asks whether anything keeps this server from forwarding. */
   private long checkObstacleAt = Long.MIN_VALUE;
 
   CommandOrder(
@@ -112,8 +140,10 @@ public final class CommandOrder<C, R> {
     while (!arrived.isEmpty()) {
       take(arrived.removeFirst(), core, now, attempts);
     }
+    assert line.invariantsHold(term);
   }
 
+  /** Sends a proposal of this batch down its path; see the table in the comment of the class. */
   private void take(
       PendingProposal<C, R> proposal, RaftCore core, long now, List<Proposal> attempts) {
     if (!proposal.lacksKeys() && isUrgent(proposal)) {
@@ -153,6 +183,7 @@ public final class CommandOrder<C, R> {
     return true;
   }
 
+  /** Begins attempts for own commands, from the cursor of the queue up to one that must wait. */
   private void releaseLine(
       RaftCore core, long now, Predicate<PendingProposal<C, R>> mayBegin, List<Proposal> attempts) {
     PendingProposal<C, R> next;
@@ -178,6 +209,7 @@ public final class CommandOrder<C, R> {
     attempts.add(proposal);
   }
 
+  /** Returns whether an own command fits, and no older command of a client waits for room. */
   private boolean isNext(PendingProposal<C, R> own) {
     return (ofClients.isEmpty() || own.madeAt <= ofClients.getFirst().madeAt) && fits(own);
   }

@@ -7,6 +7,7 @@ import io.quorate.runtime.request.CleanupSchedule;
 import io.quorate.runtime.request.PendingRequest;
 import io.quorate.session.SessionId;
 import java.util.ArrayDeque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -47,8 +48,15 @@ final class OrderedCommandQueue<C, R> {
   /** Age of the oldest open command up to which a new leader waits for its numbered ones. */
   private static final long DRAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+  /** Number of commands on each side of the cursor that a check of the invariants looks at. */
+  private static final int CHECKED_COMMANDS = 64;
+
+  /** The commands that the cursor has passed, oldest first. */
   private final ArrayDeque<PendingProposal<C, R>> passed = new ArrayDeque<>();
+
+  /** The later commands. The cursor is at the first one. */
   private final ArrayDeque<PendingProposal<C, R>> held = new ArrayDeque<>();
+
   private final CleanupSchedule purge = new CleanupSchedule();
 
   /** Number of commands that have arrived since the last one could go on. */
@@ -206,5 +214,49 @@ final class OrderedCommandQueue<C, R> {
     }
     // Other threads end commands, and do not always wake the loop.
     return isDue ? now : now + SHORT_PAUSE;
+  }
+
+  /**
+   * Returns true, or throws an AssertionError that names the broken invariant. It looks only at the
+   * commands near the cursor, so that a long queue does not slow down each batch.
+   *
+   * @param term term of the core, after the attempts of a batch have begun
+   */
+  boolean invariantsHold(long term) {
+    if (hasPassedNumbered && passed.isEmpty()) {
+      throw new AssertionError("the cursor has passed a numbered command, but is at the start");
+    }
+    Iterator<PendingProposal<C, R>> earlier = passed.descendingIterator();
+    for (int i = 0; i < CHECKED_COMMANDS && earlier.hasNext(); i++) {
+      PendingProposal<C, R> command = earlier.next();
+      requireLegalFlags(command);
+      // In both cases, a later command could enter the log before the next attempt of this one.
+      require(!isWanted(command), "the cursor has passed a command that needs an attempt", command);
+      require(
+          command.takenIn() == 0 || command.takenIn() == term,
+          "the cursor has passed a command that the leader of another term may lose",
+          command);
+    }
+    Iterator<PendingProposal<C, R>> later = held.iterator();
+    for (int i = 0; i < CHECKED_COMMANDS && later.hasNext(); i++) {
+      requireLegalFlags(later.next());
+    }
+    return true;
+  }
+
+  private static void requireLegalFlags(PendingProposal<?, ?> command) {
+    require(!command.isOfClient(), "a command of a remote client is in the queue", command);
+    require(command.isInLine, "a retry of this command would lose its place", command);
+    require(
+        !command.isBehindOverload || command.state() == PendingProposal.State.WAITING,
+        "a command with an attempt would time out as overloaded",
+        command);
+  }
+
+  private static void require(boolean condition, String what, PendingProposal<?, ?> command) {
+    // Another thread may end a command at any time, and then its place does not matter.
+    if (!condition && !command.isOver()) {
+      throw new AssertionError(what + ": " + command.state() + ", taken in " + command.takenIn());
+    }
   }
 }
