@@ -11,14 +11,35 @@ import io.quorate.model.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notices that this server cannot do its work any more: its state machine hangs, its state is
- * blamed, it has lost its disk, or the cluster has removed it. It reports each problem once. A
- * leader then transfers its leadership to a voter without the problem.
+ * Notices that this server cannot do its work any more. Raft replaces only a leader that falls
+ * silent. A leader whose state machine hangs still sends heartbeats, so no follower starts an
+ * election, and every request times out. Such a leader must give up its role itself.
+ *
+ * <p>{@link #flush} runs five independent checks at the end of each batch:
+ *
+ * <pre>
+ *   problem                       who      election timeouts   reaction
+ *   the state machine hangs       any      none                ApplyStalled; a leader transfers
+ *   it is marked as diverged      leader   1, then every 10    transfers its leadership
+ *   it has no state to send       leader   1, repeatedly       sends TimeoutNow
+ *   the cluster has removed it    any      none                Removed
+ *   it has lost its disk          any      2                   DiskLost
+ * </pre>
+ *
+ * <p>The third column is the time for which the problem must last. Each check has its own fields,
+ * and passes through up to three states: <em>healthy</em> (its time is -1 and its flag is false),
+ * <em>suspected</em> (its time is set), and <em>reported</em> (its flag is true, so that the effect
+ * is not repeated). It is healthy again as soon as the problem is gone.
+ *
+ * <p>If a leader's state is beyond repair and no other voter can take over, {@link #cannotGoOn}
+ * tells the core to stop.
  */
 final class SelfCheck {
   private final NodeState state;
   private final LeadershipTransfer transfer;
   private final FailedCommandsLeftOut leftOut;
+
+  // Whether the runtime has got the effect for a problem that still lasts.
   private boolean stalled;
   private boolean removed;
   private boolean diskLost;
@@ -149,6 +170,10 @@ final class SelfCheck {
    * Asks another voter to lead if this one does not commit its log and has no state to send: its
    * newest snapshot is light, and its state contains a command that counts as failed. The quorum
    * may need a follower that needs a copy, and a transfer would wait for the commit.
+   *
+   * <p>A light snapshot only refers to the database of a durable state machine, so a follower needs
+   * a fresh copy of that database. This leader may make none, so the follower never catches up, and
+   * nothing commits until a server with a correct state leads.
    */
   private void checkCopy() {
     if (!state.snapshot.isLight()

@@ -20,18 +20,33 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The questions to a connected server about the groups in which this one is a seed without data.
- * Confined to the event loop.
+ * The questions to a connected server, the caller, about the groups in which this server is a seed
+ * without data. They keep a seed that has lost its disk from forming a second cluster. Confined to
+ * the event loop.
  *
- * <p>Handshakes end as soon as one group knows its number, and a member need not send a message of
- * any other group. So this server asks for the introduction of each such group, and the group forms
- * no cluster until the other server has answered that it has none. A member's answer tells the
- * number instead. If this server is not in the group's configuration, or the other one has stored
- * the group and does not run it, this server gets no answer and waits.
+ * <p>Suppose that A was the only seed of groups 1 and 2, both have moved on to further members, and
+ * A restarts with an empty disk. To A, both groups look new. The member D calls, and its handshake
+ * shows that group 1 has a cluster. But handshakes end as soon as one group knows its cluster
+ * secret, and D need not send any message of group 2. A would form group 2 again, with an empty
+ * log. So A asks D about each such group, and <em>holds</em> the group meanwhile:
+ * {@link SeedCallers#hold} keeps it from forming a cluster for three seconds.
  *
- * <p>Another seed holds no group, and is asked only once. If it has neither data nor a node of the
- * group, the server learns that for its readiness. Seeds of earlier releases tell it in no other
- * way.
+ * <pre>
+ *   from        to          when
+ *   (none)      asked       {@link #ask}, if the caller is no seed of the group
+ *   asked       held        two checks pass without an answer
+ *   held        held        every ten checks, which renew the hold and repeat the question
+ *   either      (none)      {@link #onDenied}: the caller has no cluster, so the group may form one
+ *   either      (none)      the group is no empty seed any more, as after a member's answer
+ * </pre>
+ *
+ * <p>A group is in {@link #open} while it is asked or held. If this server is not in the group's
+ * configuration, or the caller has stored the group and does not run it, no answer comes and the
+ * group stays held.
+ *
+ * <p>A caller that is a seed of the group itself holds nothing, and is asked only once. If it has
+ * neither data nor a node of the group, {@link #onMissing} reports that for the readiness of this
+ * server. Seeds of earlier releases tell it in no other way.
  *
  * <p>A server without extensions would never answer, so it is not asked.
  *
