@@ -24,10 +24,10 @@ import java.util.stream.Collectors;
  *     without a quorum, because a restart brings no other server back.
  * @param ready the readiness: whether this server belongs to a cluster, knows a leader, and has
  *     applied everything that was committed when it started. A witness has only stored it. Its
- *     state must not be blamed for a difference ({@link StateMachine#digest}). Its backlog must not
- *     outlast the request timeout while a majority is well ahead. A server with unapplied entries
- *     stays ready for one election timeout while a new term replaces a working leader. A rolling
- *     upgrade may go on to the next server.
+ *     state must not be marked as diverged for a difference ({@link StateMachine#digest}). Its
+ *     backlog must not outlast the request timeout while a majority is well ahead. A server with
+ *     unapplied entries stays ready for one election timeout while a new term replaces a working
+ *     leader. A rolling upgrade may go on to the next server.
  * @param waitsFor reason why this server is not ready, or an empty string
  * @param findings problems that an operator should solve; empty if all is well
  */

@@ -414,8 +414,7 @@ public interface RaftNode<C, R> extends AutoCloseable {
    * @param file new file, in an existing directory
    * @return completes with the description of the backup. It fails with an {@link IOException} if
    *     the file exists or cannot be written, and with a {@link RaftException} if this server has
-   *     no leader, cannot take a snapshot, or is blamed for a state that differs
-   *     ({@link StateMachine#digest}).
+   *     no leader, cannot take a snapshot, or is marked as diverged ({@link StateMachine#digest}).
    */
   CompletableFuture<Backup> backup(Path file);
 

@@ -83,10 +83,10 @@ public final class RaftServer implements AutoCloseable {
   private static final int STATE_MACHINE_THREADS = 6;
   private static final int CALLBACK_THREADS = 16;
   private static final long MIN_MEMORY_BYTES = 1 << 20;
-  private static final Duration CALLBACK_PATIENCE = Duration.ofMillis(250);
+  private static final Duration CALLBACK_POOL_GROWS_AFTER = Duration.ofMillis(250);
 
   /** Healthy snapshots are slow too, and each concurrent one needs disk space and bandwidth. */
-  private static final Duration SNAPSHOT_PATIENCE = Duration.ofSeconds(30);
+  private static final Duration SNAPSHOT_POOL_GROWS_AFTER = Duration.ofSeconds(30);
 
   private final ServerRuntime runtime;
 
@@ -273,7 +273,7 @@ public final class RaftServer implements AutoCloseable {
     private long memoryBytes = Runtime.getRuntime().maxMemory() / 3;
     private long maxSnapshotBytesPerSecond;
     private boolean openAdministration;
-    private Duration snapshotPatience = SNAPSHOT_PATIENCE;
+    private Duration snapshotPoolGrowsAfter = SNAPSHOT_POOL_GROWS_AFTER;
 
     private Builder() {}
 
@@ -406,8 +406,8 @@ public final class RaftServer implements AutoCloseable {
     }
 
     /** Sets the time after which snapshots count as blocked, for tests. */
-    Builder snapshotPatience(Duration patience) {
-      this.snapshotPatience = patience;
+    Builder snapshotPoolGrowsAfter(Duration delay) {
+      this.snapshotPoolGrowsAfter = delay;
       return this;
     }
 
@@ -419,9 +419,9 @@ public final class RaftServer implements AutoCloseable {
           "apply",
           PoolSize.fixed(STATE_MACHINE_THREADS),
           "events",
-          new PoolSize(2, CALLBACK_THREADS, CALLBACK_PATIENCE),
+          new PoolSize(2, CALLBACK_THREADS, CALLBACK_POOL_GROWS_AFTER),
           "snapshot-writer",
-          new PoolSize(2, STATE_MACHINE_THREADS, snapshotPatience));
+          new PoolSize(2, STATE_MACHINE_THREADS, snapshotPoolGrowsAfter));
     }
   }
 }
