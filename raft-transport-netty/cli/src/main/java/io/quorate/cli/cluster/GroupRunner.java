@@ -28,17 +28,17 @@ public final class GroupRunner {
   private record End(GroupId group, @Nullable Throwable failure) {}
 
   private final int parallel;
-  private final long patienceNanos;
+  private final long giveUpAfterNanos;
 
   /**
    * Creates a runner.
    *
-   * @param patience time with failures and no success after which it begins no further group. A
+   * @param giveUpAfter time with failures and no success after which it begins no further group. A
    *     wrong address would otherwise cost one timeout for each group.
    */
-  GroupRunner(int parallel, Duration patience) {
+  GroupRunner(int parallel, Duration giveUpAfter) {
     this.parallel = parallel;
-    this.patienceNanos = patience.toNanos();
+    this.giveUpAfterNanos = giveUpAfter.toNanos();
   }
 
   /** Runs the task for each group, and enters the outcomes into the account. */
@@ -66,7 +66,7 @@ public final class GroupRunner {
           failures = 0;
         } else {
           account.onFailed(end.group, Output.reasonOf(end.failure));
-          if (++failures >= parallel && System.nanoTime() - succeededAt >= patienceNanos) {
+          if (++failures >= parallel && System.nanoTime() - succeededAt >= giveUpAfterNanos) {
             waiting.forEach(
                 group -> account.onFailed(group, "not tried, because so many others have failed"));
             waiting.clear();
