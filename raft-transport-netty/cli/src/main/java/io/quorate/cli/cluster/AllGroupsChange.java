@@ -82,10 +82,10 @@ abstract class AllGroupsChange extends MemberChange {
 
   private int changeAll(RaftClient<Bytes, Bytes> client, Overview overview)
       throws InterruptedException {
-    GroupResults account = new GroupResults();
+    GroupResults groupResults = new GroupResults();
     List<String> gaps = gaps(overview);
-    account.addServers(overview, gaps);
-    account.addStored(overview);
+    groupResults.addServers(overview, gaps);
+    groupResults.addStored(overview);
     Map<GroupId, AllGroupsOptions.Request> affected = new HashMap<>();
     List<RaftStatus> all = new ArrayList<>();
     boolean lacksLeader = false;
@@ -97,9 +97,9 @@ abstract class AllGroupsChange extends MemberChange {
         affected.put(group.getKey(), ofGroup -> request(ofGroup, none -> changeOf(members, none)));
         lacksLeader |= best.role() != RaftRole.LEADER;
       } else if (members.isEmpty() || best.configurationIndex() > best.commitIndex()) {
-        account.onFailed(group.getKey(), "no server that answers knows its committed members");
+        groupResults.onFailed(group.getKey(), "no server that answers knows its committed members");
       } else {
-        account.onUnchanged(group.getKey());
+        groupResults.onUnchanged(group.getKey());
       }
     }
     if (affected.isEmpty() && gaps.isEmpty()) {
@@ -109,18 +109,20 @@ abstract class AllGroupsChange extends MemberChange {
     Words words = words();
     CatchUpDisplay display = display(client, null);
     try (display) {
-      allGroups.send(client, overview, affected, account, words.progress);
+      allGroups.send(client, overview, affected, groupResults, words.progress);
     }
     String remedy = lacksLeader
         ? "Some groups had no leader, and a change needs a quorum. Run \"quorate status\". If the"
             + " majority is lost for good, see \"Quorum loss\" in the manual."
         : words.remedy;
-    return account.print(
+    return groupResults.print(
         output,
         Map.of(),
         words.done,
         words.unchanged,
-        account.isSuccess() ? words.next : account.hasFailedGroups() ? remedy : words.gap);
+        groupResults.isSuccess()
+            ? words.next
+            : groupResults.hasFailedGroups() ? remedy : words.gap);
   }
 
   /** Refuses an id that is a member of none of these groups. */

@@ -111,7 +111,7 @@ public final class AllGroupsOptions {
       RaftClient<Bytes, Bytes> client,
       Overview overview,
       Map<GroupId, Request> requests,
-      GroupResults account,
+      GroupResults groupResults,
       String title)
       throws InterruptedException {
     GroupRunner.Task task = group -> {
@@ -121,7 +121,11 @@ public final class AllGroupsOptions {
       }
     };
     runner(64)
-        .run(requests.keySet(), task, account, cluster().output.progress(title, requests.size()));
+        .run(
+            requests.keySet(),
+            task,
+            groupResults,
+            cluster().output.progress(title, requests.size()));
   }
 
   private ClusterCommand cluster() {

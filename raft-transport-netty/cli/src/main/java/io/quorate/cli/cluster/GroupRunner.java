@@ -42,7 +42,8 @@ public final class GroupRunner {
   }
 
   /** Runs the task for each group, and enters the outcomes into the account. */
-  public void run(Collection<GroupId> groups, Task task, GroupResults account, ProgressBar progress)
+  public void run(
+      Collection<GroupId> groups, Task task, GroupResults groupResults, ProgressBar progress)
       throws InterruptedException {
     List<GroupId> shuffled = new ArrayList<>(groups);
     // In a fixed order, groups that always fail could keep each run from reaching the others.
@@ -61,14 +62,14 @@ public final class GroupRunner {
         End end = ends.take();
         progress.step();
         if (end.failure == null) {
-          account.onDone(end.group);
+          groupResults.onDone(end.group);
           succeededAt = System.nanoTime();
           failures = 0;
         } else {
-          account.onFailed(end.group, Output.reasonOf(end.failure));
+          groupResults.onFailed(end.group, Output.reasonOf(end.failure));
           if (++failures >= parallel && System.nanoTime() - succeededAt >= giveUpAfterNanos) {
-            waiting.forEach(
-                group -> account.onFailed(group, "not tried, because so many others have failed"));
+            waiting.forEach(group ->
+                groupResults.onFailed(group, "not tried, because so many others have failed"));
             waiting.clear();
           }
         }

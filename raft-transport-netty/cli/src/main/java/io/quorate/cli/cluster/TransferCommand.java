@@ -59,9 +59,9 @@ public final class TransferCommand extends ClusterCommand {
 
   private int transferAll(RaftClient<Bytes, Bytes> client, Overview overview)
       throws InterruptedException {
-    GroupResults account = new GroupResults();
-    account.addServers(overview, MissingGroupReasons.of(overview));
-    account.addStored(overview);
+    GroupResults groupResults = new GroupResults();
+    groupResults.addServers(overview, MissingGroupReasons.of(overview));
+    groupResults.addStored(overview);
     Map<GroupId, AllGroupsOptions.Request> affected = new HashMap<>();
     boolean isStranger = true;
     for (Map.Entry<GroupId, List<ServerReport>> group : overview.groups().entrySet()) {
@@ -71,26 +71,26 @@ public final class TransferCommand extends ClusterCommand {
           && !best.configuration().isMember(target);
       isStranger &= lacksTarget;
       if (lacksTarget || (best.role() == RaftRole.LEADER && best.self().equals(target))) {
-        account.onUnchanged(group.getKey());
+        groupResults.onUnchanged(group.getKey());
       } else if (isTargetDisputed(group.getValue())) {
         // A named transfer declares the target's state right, which nobody means for all groups.
-        account.onFailed(
+        groupResults.onFailed(
             group.getKey(),
             "the state of " + target + " differs. If it is the right one, use --group");
       } else {
         affected.put(group.getKey(), this::transfer);
       }
     }
-    if (isStranger && account.isSuccess()) {
+    if (isStranger && groupResults.isSuccess()) {
       throw new UsageException(target + " is a member of no group, so nothing was changed");
     }
-    allGroups.send(client, overview, affected, account, "Transferring");
-    return account.print(
+    allGroups.send(client, overview, affected, groupResults, "Transferring");
+    return groupResults.print(
         output,
         Map.of(),
         (target == null ? "Another voter" : target) + " is the leader now",
         target + " leads already, or is no member",
-        account.isSuccess()
+        groupResults.isSuccess()
             ? "\"quorate spread\" balances the leaders again."
             : AllGroupsChange.ASK_STATUS);
   }

@@ -153,11 +153,11 @@ public final class BackupCommand extends ClusterCommand {
       throw new UsageException(
           server + " is none of the servers " + overview.addresses().keySet());
     }
-    GroupResults account = new GroupResults();
-    account.addServers(overview, MissingGroupReasons.of(overview));
+    GroupResults groupResults = new GroupResults();
+    groupResults.addServers(overview, MissingGroupReasons.of(overview));
     PartialBackupCheck.requireSameCluster(file(), cluster(), overview);
     BackupSet set = BackupSet.begin(file(), cluster(), PartialBackupCheck.ONLINE, overview.known());
-    writeAll(set, group -> whyMissing(overview, group), account, group -> {
+    writeAll(set, group -> whyMissing(overview, group), groupResults, group -> {
       ToolClient.of(client).identities().requireVerified(group);
       try (RaftClient<Bytes, Bytes> ofGroup = client.forGroup(group, overview)) {
         List<ServerReport> reports = Objects.requireNonNull(overview.groups().get(group));
@@ -165,7 +165,7 @@ public final class BackupCommand extends ClusterCommand {
         var unused = download(ofGroup, reports, set.fileOf(group), () -> set.expect(group, false));
       }
     });
-    return print(set, account, "Repeat the command to add the missing groups.");
+    return print(set, groupResults, "Repeat the command to add the missing groups.");
   }
 
   /** Returns why no server can back up a group, or null if one runs it. */
@@ -269,12 +269,12 @@ public final class BackupCommand extends ClusterCommand {
           + (damage == null ? advice : " The number is unknown because " + damage));
       return print(backup);
     }
-    GroupResults account = new GroupResults();
+    GroupResults groupResults = new GroupResults();
     if (damage != null) {
-      account.onGap("Groups may be missing, because " + damage);
+      groupResults.onGap("Groups may be missing, because " + damage);
     }
     BackupSet set = BackupSet.begin(target, cluster(), sourceOf(stopped), groups);
-    writeAll(set, group -> null, account, group -> {
+    writeAll(set, group -> null, groupResults, group -> {
       set.expect(group, false);
       var unused = stopped.backup(group, set.fileOf(group));
     });
@@ -282,7 +282,7 @@ public final class BackupCommand extends ClusterCommand {
         warning + " for each group, and lacks all later writes." + (damage == null ? advice : ""));
     return print(
         set,
-        account,
+        groupResults,
         damage == null
             ? "For groups without a snapshot, start " + stopped.id()
                 + ", and back up into a new directory without --data."
@@ -321,31 +321,33 @@ public final class BackupCommand extends ClusterCommand {
   private void writeAll(
       BackupSet set,
       Function<GroupId, @Nullable String> whyMissing,
-      GroupResults account,
+      GroupResults groupResults,
       GroupRunner.Task write)
       throws IOException, InterruptedException {
     List<GroupId> missing = new ArrayList<>();
     for (GroupId group : set.groups()) {
       String why = whyMissing.apply(group);
       if (requiresQuorum && set.isUnconfirmed(group)) {
-        account.onFailed(
+        groupResults.onFailed(
             group, "an earlier run took its backup without a quorum. Delete that file");
       } else if (Files.exists(set.fileOf(group))) {
         try {
           var unused = set.verify(group);
           kept.add(group, set.fileOf(group));
-          account.onUnchanged(group);
+          groupResults.onUnchanged(group);
         } catch (IOException e) {
-          account.onFailed(group, Output.reasonOf(e) + ". Delete this file");
+          groupResults.onFailed(group, Output.reasonOf(e) + ". Delete this file");
         }
       } else if (why != null) {
-        account.onFailed(group, why);
+        groupResults.onFailed(group, why);
       } else {
         missing.add(group);
       }
     }
-    allGroups.runner(8).run(missing, write, account, output.progress("Backing up", missing.size()));
-    if (account.isSuccess()) {
+    allGroups
+        .runner(8)
+        .run(missing, write, groupResults, output.progress("Backing up", missing.size()));
+    if (groupResults.isSuccess()) {
       set.complete();
     }
   }
@@ -357,19 +359,19 @@ public final class BackupCommand extends ClusterCommand {
     return 0;
   }
 
-  private int print(BackupSet set, GroupResults account, String advice) {
+  private int print(BackupSet set, GroupResults groupResults, String advice) {
     Map<String, Object> further = new LinkedHashMap<>();
     further.put("unconfirmed", warnOfUnconfirmed(set, output));
     String oldestKept = kept.warn(output);
     if (oldestKept != null) {
       further.put("oldestKept", oldestKept);
     }
-    return account.print(
+    return groupResults.print(
         output,
         further,
         "Backed up",
         "Kept from an earlier run",
-        account.isSuccess()
+        groupResults.isSuccess()
             ? set.directory() + " contains all groups."
             : set.directory() + " is incomplete. " + advice);
   }

@@ -58,7 +58,7 @@ final class BackupVerifyCommand implements Callable<Integer> {
         .map(time -> ", the latest entry from " + time)
         .orElse("");
     return checked
-        .account()
+        .groupResults()
         .print(
             output,
             map,

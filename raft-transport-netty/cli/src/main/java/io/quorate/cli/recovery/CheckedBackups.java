@@ -17,10 +17,10 @@ import java.util.function.IntFunction;
  * The result of reading all backups of a directory.
  *
  * @param intact description of each backup whose checksum is correct
- * @param account has the intact groups as done, and the others as failed
+ * @param groupResults has the intact groups as done, and the others as failed
  */
 public record CheckedBackups(
-    BackupSet set, SortedMap<GroupId, Backup> intact, GroupResults account) {
+    BackupSet set, SortedMap<GroupId, Backup> intact, GroupResults groupResults) {
   public static CheckedBackups of(Path directory, IntFunction<ProgressBar> bar) throws IOException {
     BackupSet set = BackupSet.read(directory);
     CheckedBackups checked = new CheckedBackups(set, new TreeMap<>(), new GroupResults());
@@ -28,15 +28,15 @@ public record CheckedBackups(
       for (GroupId group : set.groups()) {
         try {
           checked.intact.put(group, set.verify(group));
-          checked.account.onDone(group);
+          checked.groupResults.onDone(group);
         } catch (IOException e) {
-          checked.account.onFailed(group, Output.reasonOf(e));
+          checked.groupResults.onFailed(group, Output.reasonOf(e));
         }
         progress.step();
       }
     }
     if (!set.isComplete()) {
-      checked.account.onGap(directory + " is incomplete, so it may not even list all groups.");
+      checked.groupResults.onGap(directory + " is incomplete, so it may not even list all groups.");
     }
     return checked;
   }

@@ -125,31 +125,31 @@ public final class ForceConfigurationCommand extends ClusterCommand {
     // Servers may have come back while the operator was thinking.
     Overview overview = overview(client, null);
     requireAnswers(overview);
-    GroupResults account = new GroupResults();
+    GroupResults groupResults = new GroupResults();
     // The lost servers do not answer, and only groups of the remaining ones can be forced.
-    account.addServers(overview, MissingGroupReasons.ofCutLists(overview));
-    account.addStored(overview);
+    groupResults.addServers(overview, MissingGroupReasons.ofCutLists(overview));
+    groupResults.addStored(overview);
     Map<GroupId, AllGroupsOptions.Request> remaining = new HashMap<>();
     overview.groups().forEach((group, reports) -> {
       ClusterConfiguration members = ClusterStatus.best(reports).configuration();
       List<NodeId> named = voters.stream().filter(members::isMember).toList();
       if (hasQuorum(overview, group)) {
-        account.onUnchanged(group);
+        groupResults.onUnchanged(group);
       } else if (!lost.contains(group)) {
-        account.onFailed(group, "it had a quorum when the command began");
+        groupResults.onFailed(group, "it had a quorum when the command began");
       } else if (named.isEmpty()) {
-        account.onFailed(group, "none of " + voters + " is a member");
+        groupResults.onFailed(group, "none of " + voters + " is a member");
       } else {
         remaining.put(group, ofGroup -> ofGroup.forceConfiguration(named));
       }
     });
-    allGroups.send(client, overview, remaining, account, "Forcing");
-    return account.print(
+    allGroups.send(client, overview, remaining, groupResults, "Forcing");
+    return groupResults.print(
         output,
         Map.of("voters", voters),
         "Forced",
         "With a leader and a quorum already",
-        (account.isSuccess()
+        (groupResults.isSuccess()
                 ? "Add servers until each group has its old size."
                 : "Repeat the command for the groups that have failed.")
             + KEEP_OTHERS_DOWN);
@@ -179,51 +179,51 @@ public final class ForceConfigurationCommand extends ClusterCommand {
               + " survivors and leave out --data, or choose the server for each group with --group");
     }
     confirmation.require(risks("in " + GroupFormat.describe(groups), List.of()));
-    GroupResults account = new GroupResults();
+    GroupResults groupResults = new GroupResults();
     try (OfflineRepair repair = OfflineRepair.open(directory);
         ProgressBar progress = output.progress("Forcing", groups.size())) {
       for (GroupId group : groups) {
-        force(repair.log(), group, self, account);
+        force(repair.log(), group, self, groupResults);
         progress.step();
       }
     }
-    return account.print(
+    return groupResults.print(
         output,
         Map.of("voters", voters),
         "Forced",
         "With " + self + " as the only voter already",
-        (account.isSuccess()
+        (groupResults.isSuccess()
                 ? "Start " + self + " now."
                 : "A repetition does not help. Decide on the groups that have failed before you start "
                     + self + ".")
             + KEEP_OTHERS_DOWN);
   }
 
-  private void force(LogStorage log, GroupId group, NodeId self, GroupResults account)
+  private void force(LogStorage log, GroupId group, NodeId self, GroupResults groupResults)
       throws IOException {
     RecoveredLog stored = log.recover(group).orElseThrow();
     ClusterConfiguration members = stored.configuration();
     if (!members.isMember(self)) {
-      account.onFailed(group, self + " is no member");
+      groupResults.onFailed(group, self + " is no member");
       return;
     }
     try {
       Recovery.forceConfiguration(log, group, self, voters);
     } catch (IllegalArgumentException e) {
       if (!members.allVoters().equals(List.of(self))) {
-        account.onFailed(group, Output.reasonOf(e));
+        groupResults.onFailed(group, Output.reasonOf(e));
       } else if (highestToken.isAbove(stored.hardState().term())) {
-        account.onFailed(
+        groupResults.onFailed(
             group,
             self + " is the only voter already, so the fencing tokens stay. To raise them, take a"
                 + " backup and restore it with --highest-token");
       } else {
-        account.onUnchanged(group);
+        groupResults.onUnchanged(group);
       }
       return;
     }
     highestToken.applyTo(log, group);
-    account.onDone(group);
+    groupResults.onDone(group);
   }
 
   /** Forces the configuration on a stopped server. */

@@ -103,22 +103,22 @@ public final class RestoreCommand implements Callable<Integer> {
     Set<GroupId> groups = checked.intact().keySet();
     Set<GroupId> missing = new TreeSet<>(checked.set().groups());
     missing.removeIf(groups::contains);
-    if (!checked.account().isSuccess() && (!isPartial || groups.isEmpty())) {
+    if (!checked.groupResults().isSuccess() && (!isPartial || groups.isEmpty())) {
       return checked
-          .account()
+          .groupResults()
           .refuse(
               output,
               "Nothing was restored. With --partial, the groups without a backup begin empty.");
     }
-    GroupResults account = new GroupResults();
+    GroupResults groupResults = new GroupResults();
     try (OfflineRepair repair =
             OfflineRepair.beginRestore(data, self, seeds, groups, checked.identity());
         ProgressBar progress = output.progress("Restoring", groups.size())) {
       for (GroupId group : groups) {
         if (repair.restore(group, checked.set().fileOf(group), seeds)) {
-          account.onDone(group);
+          groupResults.onDone(group);
         } else {
-          account.onUnchanged(group);
+          groupResults.onUnchanged(group);
         }
         highestToken.applyTo(repair.log(), group);
         progress.step();
@@ -133,7 +133,7 @@ public final class RestoreCommand implements Callable<Integer> {
       output.warn(file + " is incomplete. Groups that it does not list begin empty.");
     }
     List<Long> unconfirmed = BackupCommand.warnOfUnconfirmed(checked.set(), output);
-    return account.print(
+    return groupResults.print(
         output,
         Map.of(
             "missing",
@@ -141,7 +141,7 @@ public final class RestoreCommand implements Callable<Integer> {
             "unconfirmed",
             unconfirmed,
             "complete",
-            checked.account().isSuccess()),
+            checked.groupResults().isSuccess()),
         "Restored",
         "Restored earlier",
         nextSteps());

@@ -23,7 +23,7 @@ class GroupRunnerTest {
   private static final List<GroupId> GROUPS =
       LongStream.range(0, 100).mapToObj(GroupId::new).toList();
 
-  private final GroupResults account = new GroupResults();
+  private final GroupResults groupResults = new GroupResults();
 
   @Test
   void worksOnAsManyGroupsAsAllowedAndShowsItsProgress() throws InterruptedException {
@@ -39,10 +39,10 @@ class GroupRunnerTest {
               together.await();
               open.decrementAndGet();
             },
-            account,
+            groupResults,
             new ProgressBar(new PrintWriter(terminal), "Working", GROUPS.size()));
 
-    assertThat(account.isSuccess()).isTrue();
+    assertThat(groupResults.isSuccess()).isTrue();
     assertThat(terminal.toString())
         .contains("\rWorking [" + "#".repeat(15) + ".".repeat(15) + "] 50/100")
         .endsWith(" \r");
@@ -58,10 +58,10 @@ class GroupRunnerTest {
             group -> {
               throw new IOException("attempt " + attempts.incrementAndGet());
             },
-            account,
+            groupResults,
             new ProgressBar(null, "", GROUPS.size()));
 
-    assertThat(account.isSuccess()).isFalse();
+    assertThat(groupResults.isSuccess()).isFalse();
     assertThat(attempts).hasValue(7);
   }
 
