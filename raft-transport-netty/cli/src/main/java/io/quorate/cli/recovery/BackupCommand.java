@@ -138,8 +138,8 @@ public final class BackupCommand extends ClusterCommand {
         requireServer(reports, server);
       }
       Backup backup;
-      PartialBackupCleanup drafts = PartialBackupCleanup.deleteAtExit(file());
-      try (drafts) {
+      PartialBackupCleanup partialBackups = PartialBackupCleanup.deleteAtExit(file());
+      try (partialBackups) {
         backup = download(client, reports, file(), () -> isConfirmed = false);
       }
       if (!isConfirmed) {
@@ -256,8 +256,8 @@ public final class BackupCommand extends ClusterCommand {
       }
       long last = DirectoryCommand.log(stopped, group()).lastIndex();
       Backup backup;
-      PartialBackupCleanup drafts = PartialBackupCleanup.deleteAtExit(target);
-      try (drafts) {
+      PartialBackupCleanup partialBackups = PartialBackupCleanup.deleteAtExit(target);
+      try (partialBackups) {
         backup = stopped.backup(group(), target);
       }
       isConfirmed = false;
