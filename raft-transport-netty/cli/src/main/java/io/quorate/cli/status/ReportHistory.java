@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** The overviews of the last seconds, which give each group its {@link Baseline}. */
 public final class ReportHistory {
   /** Time for which work may wait without progress. It outlasts a usual pause of a JVM. */
-  static final long PATIENCE_MILLIS = 3_000;
+  static final long TIMEOUT_MILLIS = 3_000;
 
   private record Look(Overview overview, long endedAt) {}
 
@@ -25,7 +25,7 @@ public final class ReportHistory {
   /** Adds an overview that was collected between two times, in milliseconds. */
   public void add(Overview overview, long begunAt, long endedAt) {
     now = begunAt;
-    while (!recent.isEmpty() && now - recent.getFirst().endedAt >= PATIENCE_MILLIS) {
+    while (!recent.isEmpty() && now - recent.getFirst().endedAt >= TIMEOUT_MILLIS) {
       old = recent.removeFirst();
     }
     recent.add(new Look(overview, endedAt));
@@ -61,7 +61,7 @@ public final class ReportHistory {
         && recent.getLast().overview.groups().entrySet().stream().anyMatch(group -> {
           Availability hoped = Availability.of(group.getValue(), Baseline.NONE);
           Availability feared = Availability.of(
-              group.getValue(), baseline(recent.getFirst(), group.getKey(), PATIENCE_MILLIS));
+              group.getValue(), baseline(recent.getFirst(), group.getKey(), TIMEOUT_MILLIS));
           return hoped.isServing() && !feared.equals(hoped);
         });
   }
