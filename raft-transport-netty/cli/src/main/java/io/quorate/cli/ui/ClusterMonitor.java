@@ -30,7 +30,7 @@ public final class ClusterMonitor {
   /** The result of a round, which never changes. */
   private record Frame(
       Overview overview,
-      ClusterSample moment,
+      ClusterSample sample,
       Map<String, @Nullable Object> json,
       List<Timeline.Span> recent,
       List<Timeline.Span> whole) {}
@@ -71,7 +71,7 @@ public final class ClusterMonitor {
   public void refreshWhenDue() throws InterruptedException {
     Thread.sleep(Math.max(50, dueAt - now()));
     dueAt = now() + 1_000; // This holds if the round fails.
-    frame = round(frame.moment);
+    frame = round(frame.sample);
   }
 
   /** Returns the sources of the page's JSON by their paths. Any thread may use them. */
@@ -80,34 +80,34 @@ public final class ClusterMonitor {
         "state",
         this::state,
         "locks",
-        query -> locks.of(frame.overview, frame.moment.paused(), groupIn(query)));
+        query -> locks.of(frame.overview, frame.sample.paused(), groupIn(query)));
   }
 
   private Frame round(@Nullable ClusterSample before) throws InterruptedException {
     long begunAt = now();
     RelayRound.Result result = live.next(tracker.configurations());
     Overview overview = result.overview();
-    ClusterSample moment = tracker.next(overview, begunAt, now());
-    dueAt = begunAt + (moment.groups().size() <= FEW_GROUPS ? 500 : 1_000);
+    ClusterSample sample = tracker.next(overview, begunAt, now());
+    dueAt = begunAt + (sample.groups().size() <= FEW_GROUPS ? 500 : 1_000);
     if (before != null) {
-      timeline.add(Timeline.Span.between(before, moment));
-      events.add(before, moment);
+      timeline.add(Timeline.Span.between(before, sample));
+      events.add(before, sample);
     }
     if (!overview.addresses().isEmpty()) {
       answeredAt = begunAt;
     }
     if (!overview.groups().isEmpty()) {
       Set<GroupId> known = overview.known();
-      known.addAll(moment.groups().keySet());
+      known.addAll(sample.groups().keySet());
       identities.retain(known);
     }
-    var json = describe(result, moment);
+    var json = describe(result, sample);
     json.put("refreshMillis", now() - begunAt);
-    return new Frame(overview, moment, json, timeline.recent(), timeline.whole());
+    return new Frame(overview, sample, json, timeline.recent(), timeline.whole());
   }
 
-  private Map<String, @Nullable Object> describe(RelayRound.Result result, ClusterSample moment) {
-    Collection<GroupView> groups = moment.groups().values();
+  private Map<String, @Nullable Object> describe(RelayRound.Result result, ClusterSample sample) {
+    Collection<GroupView> groups = sample.groups().values();
     List<Notice> notices =
         new ArrayList<>(Notice.ofGroups(groups, result.overview().silent()));
     notices.addAll(Notice.ofView(result, identities.disagreement(null), allowsStopped));
@@ -121,14 +121,14 @@ public final class ClusterMonitor {
     }
     notices.sort(Comparator.comparing(Notice::level));
     Headline headline = Headline.of(cluster, groups, notices);
-    var json = object("cluster", cluster, "time", moment.time(), "answeredAt", answeredAt);
+    var json = object("cluster", cluster, "time", sample.time(), "answeredAt", answeredAt);
     json.put("level", headline.level());
     json.put("sentence", headline.sentence());
     json.put("serving", headline.verdict().isServing());
     json.put("spare", headline.verdict().spare());
     json.put("findings", notices.stream().limit(MAX_NOTICES).map(Notice::toJson).toList());
     json.put("findingCount", notices.size());
-    json.put("silentSince", moment.silentSince());
+    json.put("silentSince", sample.silentSince());
     json.put(
         "events",
         events.events().stream()
@@ -136,10 +136,10 @@ public final class ClusterMonitor {
                 event -> object("time", event.time(), "text", event.text(), "times", event.times()))
             .toList());
     json.put("groupCount", groups.size());
-    json.put("grid", GroupGrid.of(moment));
+    json.put("grid", GroupGrid.of(sample));
     if (!groups.isEmpty()) {
-      json.put("firstGroup", PageJson.idOf(moment.groups().firstKey()));
-      json.put("identity", identities.of(moment.groups().firstKey()));
+      json.put("firstGroup", PageJson.idOf(sample.groups().firstKey()));
+      json.put("identity", identities.of(sample.groups().firstKey()));
     }
     return json;
   }
@@ -147,14 +147,14 @@ public final class ClusterMonitor {
   /** Returns the time, and the state unless the page has it. The default group is the worst. */
   private Object state(Map<String, String> query) {
     Frame last = frame;
-    if (String.valueOf(last.moment.time()).equals(query.get("known"))) {
+    if (String.valueOf(last.sample.time()).equals(query.get("known"))) {
       return object("now", now());
     }
     Map<String, @Nullable Object> json = new LinkedHashMap<>(last.json);
     Optional.ofNullable(groupIn(query))
-        .map(id -> last.moment.groups().get(id))
+        .map(id -> last.sample.groups().get(id))
         .or(() ->
-            last.moment.groups().values().stream().min(Comparator.comparing(GroupView::level)))
+            last.sample.groups().values().stream().min(Comparator.comparing(GroupView::level)))
         .ifPresent(group -> json.put("group", group.toJson()));
     var spans = "whole".equals(query.get("range")) ? last.whole : last.recent;
     json.put("timeline", spans.stream().map(Timeline.Span::toJson).toList());

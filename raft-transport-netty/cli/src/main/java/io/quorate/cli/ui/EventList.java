@@ -62,9 +62,9 @@ final class EventList {
     }
   }
 
-  private static boolean isWell(ClusterSample moment) {
-    return !moment.groups().isEmpty()
-        && moment.groups().values().stream().allMatch(group -> group.level() == Level.GOOD);
+  private static boolean isWell(ClusterSample sample) {
+    return !sample.groups().isEmpty()
+        && sample.groups().values().stream().allMatch(group -> group.level() == Level.GOOD);
   }
 
   private void addFindings(ClusterSample before, ClusterSample now) {
@@ -78,11 +78,11 @@ final class EventList {
     }
   }
 
-  private static Set<String> problemsOf(ClusterSample moment) {
+  private static Set<String> problemsOf(ClusterSample sample) {
     Set<String> problems = new TreeSet<>();
-    moment.groups().values().stream()
+    sample.groups().values().stream()
         .flatMap(group -> group.findings().stream())
-        .filter(finding -> !moment.silentSince().containsKey(finding.server()))
+        .filter(finding -> !sample.silentSince().containsKey(finding.server()))
         .forEach(finding -> problems.add(finding.kind() + " on " + finding.server()));
     return problems;
   }

@@ -22,17 +22,17 @@ final class GroupGrid {
   private GroupGrid() {}
 
   /** Returns a row for each server, after one for the groups without a leader if there are any. */
-  static List<Object> of(ClusterSample moment) {
-    Collection<GroupView> groups = moment.groups().values();
+  static List<Object> of(ClusterSample sample) {
+    Collection<GroupView> groups = sample.groups().values();
     Set<GroupId> shown = groups.size() <= MAX_CELLS
-        ? moment.groups().keySet()
+        ? sample.groups().keySet()
         : groups.stream()
             .sorted(Comparator.comparing(GroupView::level))
             .limit(MAX_CELLS)
             .map(GroupView::id)
             .collect(Collectors.toSet());
     Map<String, List<GroupView>> led = new TreeMap<>();
-    moment.servers().forEach(server -> led.put(server.value(), new ArrayList<>()));
+    sample.servers().forEach(server -> led.put(server.value(), new ArrayList<>()));
     groups.forEach(
         group -> led.computeIfAbsent(Objects.toString(group.leader(), ""), any -> new ArrayList<>())
             .add(group));

@@ -213,17 +213,17 @@ class HeadlineTest {
   @Test
   void theEventsTellAFailoverAndStayBounded() {
     EventList events = new EventList();
-    ClusterSample well = moment(1_000, group(0, "a", "a b c"));
-    ClusterSample lost = moment(1_500, group(0, null, "b c"));
+    ClusterSample well = sample(1_000, group(0, "a", "a b c"));
+    ClusterSample lost = sample(1_500, group(0, null, "b c"));
     events.add(well, lost);
-    events.add(lost, moment(4_000, group(0, "b", "b c")));
+    events.add(lost, sample(4_000, group(0, "b", "b c")));
     assertThat(events.events())
         .map(EventList.Event::text)
         .containsExactly("Writes paused for about 3 s.", "b took over from a.");
-    events.add(well, moment(5_000, group(0, "b", "b c")));
+    events.add(well, sample(5_000, group(0, "b", "b c")));
     assertThat(events.events()).map(EventList.Event::times).containsExactly(2L, 1L);
     for (int i = 1; i < 100; i++) {
-      events.add(well, moment(i * 60_000L, group(0, "b", "b c")));
+      events.add(well, sample(i * 60_000L, group(0, "b", "b c")));
     }
     assertThat(events.events()).hasSize(EventList.MAX_EVENTS);
   }
@@ -239,17 +239,17 @@ class HeadlineTest {
   private String pauseAfter(int... commits) {
     EventList events = new EventList();
     GroupView led = group(0, "a", "a b c");
-    ClusterSample last = moment(0, led);
+    ClusterSample last = sample(0, led);
     for (int added : commits) {
       led = new GroupView(
           led.id(), led.leader(), led.commit() + added, led.members(), List.of(), led.service());
-      ClusterSample next = moment(last.time() + 500, led);
+      ClusterSample next = sample(last.time() + 500, led);
       events.add(last, next);
       last = next;
     }
-    ClusterSample lost = moment(last.time() + 500, group(0, null, "b c"));
+    ClusterSample lost = sample(last.time() + 500, group(0, null, "b c"));
     events.add(last, lost);
-    events.add(lost, moment(lost.time() + 500, group(0, "b", "b c")));
+    events.add(lost, sample(lost.time() + 500, group(0, "b", "b c")));
     return events.events().get(0).text();
   }
 
@@ -283,7 +283,7 @@ class HeadlineTest {
         new TreeMap<>());
   }
 
-  private static ClusterSample moment(long time, GroupView group) {
+  private static ClusterSample sample(long time, GroupView group) {
     return new ClusterSample(
         time, new TreeMap<>(Map.of(group.id(), group)), Map.of(NodeId.of("a"), 0L));
   }
