@@ -76,7 +76,7 @@ final class AppendResponses {
         applying.failures().reportedIndex(),
         failed == null ? 0 : failed.index(),
         failed != null && failed.appliedBefore(),
-        state.health.needsSnapshot() && !applying.isRestoring(),
+        state.applyStall.needsSnapshot() && !applying.isRestoring(),
         promise,
         state.options.electionTimers() ? state.options.electionTimeout() : 0,
         quiescent,

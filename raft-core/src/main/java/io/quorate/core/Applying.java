@@ -56,7 +56,7 @@ final class Applying {
     }
     if (index > state.lastApplied) {
       state.lastApplied = index;
-      state.health.onProgress(state.now, index == handedOut);
+      state.applyStall.onProgress(state.now, index == handedOut);
     }
     if (state.lastApplied == handedOut) {
       bytesHandedOut = 0;
@@ -111,7 +111,7 @@ final class Applying {
    * must include everything that the state machine has received.
    */
   boolean isRepairedBy(EntryId last) {
-    return state.health.needsSnapshot() && last.index() > handedOut;
+    return state.applyStall.needsSnapshot() && last.index() > handedOut;
   }
 
   /** Returns whether a snapshot is about to replace the state, or is replacing it. */
@@ -132,7 +132,7 @@ final class Applying {
   void onRestored(long index) {
     restoring = false;
     state.lastApplied = Math.max(state.lastApplied, index);
-    state.health.onRestored(state.now);
+    state.applyStall.onRestored(state.now);
   }
 
   /** Notes that a witness has a newer snapshot, which takes the place of its state. */
@@ -199,7 +199,7 @@ final class Applying {
       long weight = LogEntry.weight(entries);
       bytesHandedOut += weight;
       handedOut += entries.size();
-      state.health.onWork(state.now);
+      state.applyStall.onWork(state.now);
       state.outbox.add(new Effect.Apply(entries, weight, replaced));
     }
   }

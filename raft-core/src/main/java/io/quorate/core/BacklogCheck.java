@@ -54,7 +54,7 @@ final class BacklogCheck {
   private static final int FIRST_WINDOWS = 50;
 
   /** Number of election timeouts between two attempts to hand over. */
-  private static final int PATIENCE = 10;
+  private static final int TIMEOUTS_BETWEEN_TRANSFERS = 10;
 
   /** Number of request timeouts for which a server remembers that the others were slow too. */
   private static final int MEMORY = 60;
@@ -105,7 +105,8 @@ final class BacklogCheck {
   @Nullable
   Backlog backlog() {
     return hasBacklog()
-        ? new Backlog(entriesAhead(), longestWait(), state.health.isLagging(), restoringSince >= 0)
+        ? new Backlog(
+            entriesAhead(), longestWait(), state.applyStall.isLagging(), restoringSince >= 0)
         : null;
   }
 
@@ -181,8 +182,8 @@ final class BacklogCheck {
       isLong = true;
     } else if (isLong && wait < timeout / 2) {
       isLong = false;
-      guessAt = state.health.isLagging() ? state.now : state.now + MEMORY * timeout;
-      state.health.setLagging(false);
+      guessAt = state.applyStall.isLagging() ? state.now : state.now + MEMORY * timeout;
+      state.applyStall.setLagging(false);
     }
   }
 
@@ -244,9 +245,9 @@ final class BacklogCheck {
 
   private void compare(Answer others) {
     if (others.smallest() > entries() / 2) {
-      state.health.setLagging(false);
+      state.applyStall.setLagging(false);
     } else if (isFaster(others.ofMajority(), 0)) {
-      state.health.setLagging(true);
+      state.applyStall.setLagging(true);
     }
   }
 
@@ -289,7 +290,7 @@ final class BacklogCheck {
   private long reached(Leader leader, NodeId voter) {
     Progress follower = leader.follower(voter);
     if (follower == null) {
-      return state.standing.isWithheld() ? 0 : state.lastApplied;
+      return state.digestStatus.blocksSnapshots() ? 0 : state.lastApplied;
     }
     return follower.isIntact()
             && follower.contact.isHeardWithin(state.options.electionTimeout(), state.now)
@@ -311,7 +312,7 @@ final class BacklogCheck {
         && (isFaster(state.commitIndex - successor.readyIndex(), headStart())
             || mayBeFaster(leader, successor))) {
       // Requests wait during a transfer, so one that fails is not repeated at once.
-      handOverAt = state.now + PATIENCE * state.options.electionTimeout();
+      handOverAt = state.now + TIMEOUTS_BETWEEN_TRANSFERS * state.options.electionTimeout();
       transfer.handOver(leader, successor.id);
     }
   }
@@ -326,7 +327,7 @@ final class BacklogCheck {
     boolean mayGuess = state.now >= guessAt
         && !mayRepeatGuess(leader)
         && state.log.termAt(state.lastApplied) == state.currentTerm;
-    return (mayGuess || state.health.isLagging())
+    return (mayGuess || state.applyStall.isLagging())
         && follower.commit.hasCallers()
         && isWellAhead(state.lastApplied - follower.readyIndex())
         && isWellAhead(follower.commit.sent() - follower.readyIndex());

@@ -17,7 +17,7 @@ import java.util.TreeMap;
  */
 final class BacklogLogRetention {
   /** Number of election timeouts for which a follower may receive nothing, or gain nothing. */
-  private static final int PATIENCE = 10;
+  private static final int MAX_IDLE_TIMEOUTS = 10;
 
   /** Number of compactions in a row at which a follower may have gained nothing. */
   private static final int MAX_COMPACTIONS_WITHOUT_GAIN = 1;
@@ -118,6 +118,6 @@ final class BacklogLogRetention {
   }
 
   private boolean isRecent(long time) {
-    return state.now - time < PATIENCE * state.options.electionTimeout();
+    return state.now - time < MAX_IDLE_TIMEOUTS * state.options.electionTimeout();
   }
 }

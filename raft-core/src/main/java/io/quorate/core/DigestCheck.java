@@ -27,9 +27,9 @@ import java.util.TreeSet;
  * send their newest one with each answer. The leader compares them with its own, and lets a
  * {@link DigestMajority} decide whose state is wrong.
  *
- * <p>A follower that has restarted, is blamed or differs sends a {@link Report} with each
- * heartbeat, and the leader answers with a {@link Verdict}. So a lost message does no harm, and
- * servers that agree exchange nothing more.
+ * <p>A follower that has restarted, is marked as diverged or differs sends a {@link Report} with
+ * each heartbeat, and the leader answers with a {@link Verdict}. So a lost message does no harm,
+ * and servers that agree exchange nothing more.
  */
 final class DigestCheck {
   private final NodeState state;
@@ -72,7 +72,8 @@ final class DigestCheck {
 
   /** Reports to the leader, whose message has just arrived, if one of the two needs that. */
   void onLeader(NodeId leader) {
-    boolean isNeeded = isAsked || state.standing.isBlamed() || state.standing.hasRestarted();
+    boolean isNeeded =
+        isAsked || state.digestStatus.isMarkedDiverged() || state.digestStatus.hasRestarted();
     if (isNeeded && !own.isEmpty() && state.now >= reportAt) {
       report(leader);
     }
@@ -81,7 +82,9 @@ final class DigestCheck {
   private void report(NodeId leader) {
     isAsked = false;
     reportAt = state.now + state.options.heartbeatInterval() / 2;
-    send(leader, new Report(state.standing.ruling(), newest(), state.standing.hasRestarted()));
+    send(
+        leader,
+        new Report(state.digestStatus.ruling(), newest(), state.digestStatus.hasRestarted()));
   }
 
   /** Takes the leader's verdict, unless it is about a state of an earlier process. */
@@ -92,9 +95,9 @@ final class DigestCheck {
     isAsked |= verdict.asks();
     StateDigest judged = verdict.ruling().digest();
     if (judged.equals(own.get(judged.index()))) {
-      state.standing.onRuling(verdict.ruling(), verdict.lastIndex());
+      state.digestStatus.onRuling(verdict.ruling(), verdict.lastIndex());
     }
-    state.standing.onNamed(verdict.named() ? state.currentTerm + 1 : 0);
+    state.digestStatus.onNamed(verdict.named() ? state.currentTerm + 1 : 0);
   }
 
   /** Compares the digest in a follower's answer, and repeats the verdict while it matters. */
@@ -197,12 +200,12 @@ final class DigestCheck {
 
   private void judgeAt(Leader leader, StateDigest ofLeader) {
     ClusterConfiguration configuration = state.configuration();
-    DigestLocalStatus standing = state.standing;
+    DigestLocalStatus digestStatus = state.digestStatus;
     Case self = new Case(
         ofLeader,
         configuration.isVoter(state.self),
-        DigestMajority.History.of(standing.hasRestarted()),
-        standing.ruling().blame());
+        DigestMajority.History.of(digestStatus.hasRestarted()),
+        digestStatus.ruling().blame());
     Map<NodeId, Case> cases = new TreeMap<>();
     cases.put(state.self, self);
     for (Progress follower : leader.followers) {
@@ -224,7 +227,7 @@ final class DigestCheck {
     DigestMajority jury = new DigestMajority(List.copyOf(cases.values()), voters);
     Ruling aboutSelf = jury.judge(self);
     if (aboutSelf != null) {
-      standing.onRuling(aboutSelf, state.log.lastIndex());
+      digestStatus.onRuling(aboutSelf, state.log.lastIndex());
     }
     for (Progress follower : leader.followers) {
       Case known = cases.get(follower.id);
@@ -242,11 +245,11 @@ final class DigestCheck {
       leader.followers.forEach(
           each -> followers.put(each.id, each.contact.comparison.ruling().blame()));
     }
-    DigestLocalStatus standing = state.standing;
+    DigestLocalStatus digestStatus = state.digestStatus;
     return new DigestVerdicts(
-        standing.ruling().blame(),
-        standing.isWithheld(),
-        state.options.verdicts() && standing.hasRestarted(),
+        digestStatus.ruling().blame(),
+        digestStatus.blocksSnapshots(),
+        state.options.verdicts() && digestStatus.hasRestarted(),
         !own.isEmpty(),
         followers);
   }

@@ -30,7 +30,9 @@ final class DigestLocalStatus {
   /** Index of the last configuration that {@link #checkJoining} has seen. */
   private long configurationIndex = -1;
 
-  /** Term in which an operator wants this server to lead although it is blamed, or 0. */
+  /**
+   * Term in which an operator wants this server to lead although it is marked as diverged, or 0.
+   */
   private long namedFor;
 
   DigestLocalStatus(NodeState state) {
@@ -42,13 +44,17 @@ final class DigestLocalStatus {
     return ruling;
   }
 
-  boolean isBlamed() {
+  boolean isMarkedDiverged() {
     return ruling.blames();
   }
 
-  /** Returns whether no other server may get this state, because it is blamed and not named. */
-  boolean isWithheld() {
-    return isBlamed() && !(state.role instanceof Role.Leader && state.currentTerm == namedFor);
+  /**
+   * Returns whether no other server may get this state, because it is marked as diverged, and no
+   * operator has chosen this server as leader.
+   */
+  boolean blocksSnapshots() {
+    return isMarkedDiverged()
+        && !(state.role instanceof Role.Leader && state.currentTerm == namedFor);
   }
 
   /** Returns whether this server has restarted or joined since a majority last agreed with it. */
@@ -92,10 +98,10 @@ final class DigestLocalStatus {
 
   /**
    * Notes that an operator wants this server to lead a term, or none for 0. That excuses no later
-   * blame.
+   * divergence.
    */
   void onNamed(long term) {
-    if (isBlamed()) {
+    if (isMarkedDiverged()) {
       namedFor = term;
     }
   }

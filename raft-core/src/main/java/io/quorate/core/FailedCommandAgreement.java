@@ -175,13 +175,13 @@ final class FailedCommandAgreement {
    */
   private boolean waits(
       Leader leader, Collection<NodeId> members, Failed failed, boolean isAtStake) {
-    long patience = state.options.maxApplyStall();
-    boolean isOver = state.now - Math.max(failed.since(), leader.since) >= patience;
+    long maxApplyStall = state.options.maxApplyStall();
+    boolean isOver = state.now - Math.max(failed.since(), leader.since) >= maxApplyStall;
     boolean waits = false;
     for (NodeId member : members) {
       Progress follower = leader.reliable(member);
       if (follower != null && mayApply(follower, failed)) {
-        if (isOver && !(isAtStake && follower.contact.isApplyingWithin(patience, state.now))) {
+        if (isOver && !(isAtStake && follower.contact.isApplyingWithin(maxApplyStall, state.now))) {
           follower.contact.onHang();
         } else {
           waits = true;

@@ -65,7 +65,7 @@ final class FailedCommandWait {
       state.persistence.onFailed(index);
     }
     // The state machine does not hang: it waits for the decision of the cluster.
-    state.health.onProgress(state.now, true);
+    state.applyStall.onProgress(state.now, true);
   }
 
   /** Returns the command on which the state machine failed while its outcome is open, or null. */
@@ -79,7 +79,7 @@ final class FailedCommandWait {
    * or for a snapshot without that command. Returns Long.MAX_VALUE if it waits for neither.
    */
   long failedSince() {
-    return failed != null ? failed.since : state.health.wrongSince();
+    return failed != null ? failed.since : state.applyStall.wrongSince();
   }
 
   /**
@@ -106,7 +106,7 @@ final class FailedCommandWait {
    * that must reach.
    */
   long reportedIndex() {
-    return state.options.witness() || state.health.needsSnapshot()
+    return state.options.witness() || state.applyStall.needsSnapshot()
         ? state.lastApplied
         : soundIndex();
   }
@@ -119,7 +119,7 @@ final class FailedCommandWait {
 
   /** Returns whether the state machine waits for an outcome, or for a snapshot. */
   boolean isWaiting() {
-    return failed != null || state.health.needsSnapshot();
+    return failed != null || state.applyStall.needsSnapshot();
   }
 
   /** Returns the index before an undecided failure from before the start, or Long.MAX_VALUE. */
@@ -148,7 +148,7 @@ final class FailedCommandWait {
   boolean awaitSnapshotIfContained(long handedOut, boolean isIdle) {
     long contained = leftOut.firstMissing(handedOut);
     if (contained > 0 && isIdle && decided(contained) != null) {
-      state.health.onContradiction(contained, state.now);
+      state.applyStall.onContradiction(contained, state.now);
       state.outbox.add(new Effect.SnapshotAwaited());
     }
     return contained > 0;
@@ -171,7 +171,7 @@ final class FailedCommandWait {
     } else if (decided.outcome().failed() && leftOut.add(decided)) {
       state.outbox.add(new Effect.CommandFailed(failed.index));
       failed = null;
-      state.health.onWork(state.now);
+      state.applyStall.onWork(state.now);
     }
   }
 

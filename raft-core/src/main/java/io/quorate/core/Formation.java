@@ -49,7 +49,7 @@ final class Formation {
   private static final long LAST_PAUSE_NANOS = 600_000_000_000L;
 
   /** Time after the last call of a member for which a seed goes on listening. */
-  static final long CALL_PATIENCE_NANOS = 3_000_000_000L;
+  static final long CALL_TIMEOUT_NANOS = 3_000_000_000L;
 
   private final NodeState state;
   private final Election election;
@@ -125,8 +125,10 @@ final class Formation {
   /** Returns the newest report of each seed that has not become silent. */
   private Map<NodeId, SeedReport> present() {
     Map<NodeId, SeedReport> present = new TreeMap<>(reports);
-    long patience = 4 * state.options.electionTimeout();
-    present.keySet().removeIf(seed -> state.now - heardAt.getOrDefault(seed, 0L) >= patience);
+    long maxSilenceNanos = 4 * state.options.electionTimeout();
+    present
+        .keySet()
+        .removeIf(seed -> state.now - heardAt.getOrDefault(seed, 0L) >= maxSilenceNanos);
     return present;
   }
 
@@ -204,7 +206,7 @@ final class Formation {
       heardAt.put(report.from(), state.now);
     } else if (report.isFormed() && seeds().isVoter(state.self)) {
       caller = report.from();
-      listenUntil = state.now + CALL_PATIENCE_NANOS;
+      listenUntil = state.now + CALL_TIMEOUT_NANOS;
     }
     boolean isNew = last == null || last.diskId() != report.diskId();
     // Two servers that do not name each other would answer each other for ever.

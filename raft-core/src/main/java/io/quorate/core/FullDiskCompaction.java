@@ -26,7 +26,7 @@ import io.quorate.model.NodeId;
  */
 final class FullDiskCompaction {
   /** Number of election timeouts after which a snapshot that has not come is requested again. */
-  private static final int PATIENCE = 10;
+  private static final int TIMEOUTS_BETWEEN_REQUESTS = 10;
 
   private final NodeState state;
 
@@ -95,7 +95,7 @@ final class FullDiskCompaction {
   }
 
   private boolean isPatient() {
-    return state.now - requestedAt < PATIENCE * state.options.electionTimeout();
+    return state.now - requestedAt < TIMEOUTS_BETWEEN_REQUESTS * state.options.electionTimeout();
   }
 
   private void request(SnapshotNeed need) {

@@ -22,11 +22,11 @@ import io.quorate.core.quorum.Quorum;
  */
 final class FullDisks {
   /** Number of election timeouts between two attempts to hand over. */
-  private static final int PATIENCE = 10;
+  private static final int TIMEOUTS_BETWEEN_TRANSFERS = 10;
 
   private final NodeState state;
   private final LeadershipTransfer transfer;
-  private final FullDiskCompaction relief;
+  private final FullDiskCompaction compaction;
 
   /** Time before which this leader does not try to hand over again. */
   private long handOverAt;
@@ -34,21 +34,21 @@ final class FullDisks {
   FullDisks(NodeState state, LeadershipTransfer transfer) {
     this.state = state;
     this.transfer = transfer;
-    this.relief = new FullDiskCompaction(state);
+    this.compaction = new FullDiskCompaction(state);
     this.handOverAt = state.now;
   }
 
   /** Notes whether the disk of this server is full. */
   void onOwnDisk(boolean full) {
     if (full && !state.diskFull) {
-      relief.onFull();
+      compaction.onFull();
     }
     state.diskFull = full;
   }
 
   /** Shortens the logs on full disks; see {@link FullDiskCompaction}. */
   void makeRoom(SnapshotRules snapshots) {
-    relief.flush(snapshots);
+    compaction.flush(snapshots);
   }
 
   /** Returns whether this leader and a quorum have room for further commands. */
@@ -104,7 +104,7 @@ final class FullDisks {
     }
     Progress successor = LeadershipTransfer.successor(state, leader);
     if (successor != null && !successor.fullDisk.isFull()) {
-      handOverAt = state.now + PATIENCE * state.options.electionTimeout();
+      handOverAt = state.now + TIMEOUTS_BETWEEN_TRANSFERS * state.options.electionTimeout();
       transfer.handOver(leader, successor.id);
     }
   }

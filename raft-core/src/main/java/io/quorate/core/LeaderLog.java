@@ -23,7 +23,7 @@ record LeaderLog(NodeState state, LeadershipTransfer transfer, FullDisks fullDis
     Leader leader = new Leader(state);
     followMembers(leader);
     state.become(leader);
-    state.health.onElected(state.now);
+    state.applyStall.onElected(state.now);
     state.clocks.onElected(state.configuration(), state.now);
     // Entries of earlier terms commit only together with one of this term (§3.6.2), and before that
     // the leader can neither answer reads nor change the membership. So it appends one at once.

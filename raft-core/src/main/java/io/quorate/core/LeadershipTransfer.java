@@ -39,7 +39,10 @@ final class LeadershipTransfer {
   /** The transfer that waits for its target, or null. */
   private @Nullable PlannedTransfer planned;
 
-  /** An operator has named a follower, whose blame does not count until the transfer has ended. */
+  /**
+   * An operator has named a follower, whose mark as diverged does not count until the transfer has
+   * ended.
+   */
   private boolean hasExcused;
 
   /** Members that do not run, as far as the driver knows. */
@@ -82,15 +85,15 @@ final class LeadershipTransfer {
     if (isUnderWay()) {
       join(request);
     } else if (wanted == null) {
-      boolean isAnyBlamed = leader.followers.stream().anyMatch(each -> each.contact.isBlamed());
+      boolean isAnyDiverged = leader.followers.stream().anyMatch(each -> each.contact.isBlamed());
       end(
           request,
-          "no other voter answers" + (isAnyBlamed ? ", except those whose state differs" : ""));
+          "no other voter answers" + (isAnyDiverged ? ", except those whose state differs" : ""));
     } else if (wanted.equals(state.self)) {
       state.outbox.add(new Effect.TransferEnded(request, null, state.self));
     } else if (!canLead(state.configuration(), wanted)) {
       end(request, wanted + whyItCannotLead(wanted));
-    } else if (!request.isNamed() && isBlamed(leader, wanted)) {
+    } else if (!request.isNamed() && isMarkedDiverged(leader, wanted)) {
       end(request, "the state of " + wanted + " differs");
     } else if (request.isPlanned()) {
       plan(leader, request, wanted);
@@ -101,7 +104,7 @@ final class LeadershipTransfer {
   }
 
   /**
-   * Lets a blamed server lead the next term, or this leader the present one, as if it were right.
+   * Lets a diverged server lead the next term, or this leader the present one, as if it were right.
    * The operator may know that the majority is wrong.
    */
   private void excuse(Leader leader, NodeId named) {
@@ -110,11 +113,11 @@ final class LeadershipTransfer {
       follower.contact.comparison.onNamed();
       hasExcused = true;
     } else if (named.equals(state.self)) {
-      state.standing.onNamed(state.currentTerm);
+      state.digestStatus.onNamed(state.currentTerm);
     }
   }
 
-  private static boolean isBlamed(Leader leader, NodeId node) {
+  private static boolean isMarkedDiverged(Leader leader, NodeId node) {
     return leader.followers.stream()
         .anyMatch(each -> each.id.equals(node) && each.contact.isBlamed());
   }
@@ -144,7 +147,7 @@ final class LeadershipTransfer {
         : plan.target() + " is not a voter any more";
     if (failure != null) {
       endPlanned(failure);
-    } else if (isBlamed(leader, plan.target())
+    } else if (isMarkedDiverged(leader, plan.target())
         && plan.requests.stream().noneMatch(TransferRequest::isNamed)) {
       endPlanned("the state of " + plan.target() + " differs");
     } else if (isUnderWay() || result == MemberProbe.Result.READY) {
@@ -165,9 +168,9 @@ final class LeadershipTransfer {
 
   /**
    * Returns the best voter to lead next, or null if there is none. It is the voter whose log and
-   * state machine have come furthest, but never a witness or a blamed server. Among equal ones, it
-   * is one with room on its disk, and then the one with the highest priority. A voter that has not
-   * answered for three heartbeats may have stopped.
+   * state machine have come furthest, but never a witness or a diverged server. Among equal ones,
+   * it is one with room on its disk, and then the one with the highest priority. A voter that has
+   * not answered for three heartbeats may have stopped.
    */
   static @Nullable NodeId best(NodeState state, Leader leader) {
     return best(state, leader, any -> true);

@@ -28,7 +28,7 @@ final class MemberProbe {
   private final NodeState state;
   private final Leader leader;
   private final int maxMissedRounds;
-  private final long patience;
+  private final long maxIdleNanos;
 
   private long round;
   private long roundBeganAt;
@@ -50,7 +50,7 @@ final class MemberProbe {
     this.state = state;
     this.leader = leader;
     this.maxMissedRounds = maxMissedRounds;
-    this.patience = maxIdleRounds * state.options.electionTimeout();
+    this.maxIdleNanos = maxIdleRounds * state.options.electionTimeout();
     this.answeredAt = state.now;
     this.gainedAt = state.now;
     beginRound();
@@ -106,7 +106,7 @@ final class MemberProbe {
     }
     if (state.now - answeredAt >= maxMissedRounds * timeout) {
       return Result.NO_ANSWER;
-    } else if (state.now - gainedAt >= patience) {
+    } else if (state.now - gainedAt >= maxIdleNanos) {
       return Result.NO_PROGRESS;
     } else if (isRoundOver) {
       beginRound();
@@ -117,6 +117,6 @@ final class MemberProbe {
   /** Returns the reason for {@link Result#NO_PROGRESS}. */
   String describeLag(NodeId member) {
     return "the state machine of " + member + " cannot serve yet: it is " + lag(member)
-        + " entries behind, and has not come closer for " + patience / 1_000_000 + " ms";
+        + " entries behind, and has not come closer for " + maxIdleNanos / 1_000_000 + " ms";
   }
 }

@@ -29,10 +29,10 @@ import org.jspecify.annotations.Nullable;
  */
 record Membership(NodeState state, LeaderLog leaderLog, MemberDetails details) {
   /** Number of election timeouts without progress after which the leader gives up a learner. */
-  private static final int PATIENCE = 10;
+  private static final int MAX_IDLE_TIMEOUTS = 10;
 
   /** Number of election timeouts for which the leader waits until members support a version. */
-  private static final int PATIENCE_FOR_VERSIONS = 2;
+  private static final int TIMEOUTS_FOR_VERSIONS = 2;
 
   void onChange(ChangeRequest request) {
     if (!(state.role instanceof Leader leader)) {
@@ -138,7 +138,7 @@ record Membership(NodeState state, LeaderLog leaderLog, MemberDetails details) {
       // Members announce their versions soon after they have started and found a leader.
       OngoingMembershipChange waiting = new OngoingMembershipChange(request);
       waiting.stage = Stage.CATCHING_UP;
-      waiting.announceUntil = state.now + PATIENCE_FOR_VERSIONS * state.options.electionTimeout();
+      waiting.announceUntil = state.now + TIMEOUTS_FOR_VERSIONS * state.options.electionTimeout();
       leader.change = waiting;
       tell(waiting, "waiting until all members support version " + change.version());
       return;
@@ -387,7 +387,7 @@ record Membership(NodeState state, LeaderLog leaderLog, MemberDetails details) {
   }
 
   private @Nullable String failure(Leader leader, OngoingMembershipChange change) {
-    long patience = PATIENCE * state.options.electionTimeout();
+    long maxIdleNanos = MAX_IDLE_TIMEOUTS * state.options.electionTimeout();
     for (CatchUp catchUp : change.catchingUp) {
       Progress follower = leader.follower(catchUp.learner);
       long match = follower == null ? 0 : follower.matchIndex();
@@ -395,12 +395,12 @@ record Membership(NodeState state, LeaderLog leaderLog, MemberDetails details) {
         return catchUp.learner + " does not keep up with the log: " + catchUp.describe(match);
       }
       boolean isReady = catchUp.isDone() && supportsVersion(state.configuration(), catchUp.learner);
-      if (!isReady && follower != null && state.now - follower.progressAt() >= patience) {
+      if (!isReady && follower != null && state.now - follower.progressAt() >= maxIdleNanos) {
         String address = state.configuration().member(catchUp.learner).address();
         return catchUp.learner
             + (address.isEmpty() ? "" : " at " + address)
             + (match == 0 ? " has not answered for " : " has made no progress for ")
-            + patience / 1_000_000
+            + maxIdleNanos / 1_000_000
             + " ms: "
             + catchUp.describe(match)
             + (match == 0

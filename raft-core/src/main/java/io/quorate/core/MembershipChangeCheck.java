@@ -21,14 +21,14 @@ record MembershipChangeCheck(NodeState state, MemberProbe memberProbe) {
    * Number of election timeouts for which the successor may gain nothing. A state machine shows no
    * progress while it restores a snapshot, which can take minutes.
    */
-  private static final int PATIENCE = 300;
+  private static final int MAX_ELECTION_TIMEOUTS = 300;
 
   /** One pause of a member must not undo a change whose new voters have already caught up. */
   private static final int MAX_MISSED_ROUNDS = 2;
 
   /** Begins to ask the members. All checks of one change use the answers. */
   static MemberProbe ask(NodeState state, Leader leader) {
-    return new MemberProbe(state, leader, MAX_MISSED_ROUNDS, PATIENCE);
+    return new MemberProbe(state, leader, MAX_MISSED_ROUNDS, MAX_ELECTION_TIMEOUTS);
   }
 
   /** Returns whether a request needs the checks before it leads to the next configuration. */

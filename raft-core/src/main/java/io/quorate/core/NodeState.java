@@ -120,9 +120,9 @@ final class NodeState {
   final LastAdmission admission = new LastAdmission();
   final QuiescentFollower quiescentFollower = new QuiescentFollower(this);
 
-  final ApplyStallDetector health;
+  final ApplyStallDetector applyStall;
   final ElectionTimeoutExtension electionTimeoutExtension;
-  final DigestLocalStatus standing;
+  final DigestLocalStatus digestStatus;
 
   final ClusterClock clocks;
 
@@ -170,12 +170,12 @@ final class NodeState {
           + " Remove this server from the cluster and add it again with an empty disk");
     }
     this.contact = new LeaderContact(now + recovered.hardState().promiseNanos());
-    this.health = new ApplyStallDetector(options.maxApplyStall());
+    this.applyStall = new ApplyStallDetector(options.maxApplyStall());
     long longestWrite = options.waitsForSlowVotes() ? options.maxWriteStall() : 0;
     this.electionTimeoutExtension =
         new ElectionTimeoutExtension(options.electionTimeout(), longestWrite);
     this.succession = new Succession(self, 0);
-    this.standing = new DigestLocalStatus(this);
+    this.digestStatus = new DigestLocalStatus(this);
     this.clocks = new ClusterClock(self, recovered.hardState().entryTime(), now);
     restartElectionTimer();
   }
@@ -381,10 +381,10 @@ final class NodeState {
       timerStartedAt = now;
       return;
     }
-    long patience = (long) (preferred() >> Math.min(timeouts, 30)) * options.electionTimeout();
+    long delayNanos = (long) (preferred() >> Math.min(timeouts, 30)) * options.electionTimeout();
     // A server that restarts with a shorter timeout still keeps its earlier, longer promise.
     earliestElection =
-        Math.max(now + options.electionTimeout(), contact.promisedUntil()) + patience;
+        Math.max(now + options.electionTimeout(), contact.promisedUntil()) + delayNanos;
     electionDeadline = earliestElection + random.nextLong(options.electionTimeout());
   }
 
@@ -399,8 +399,8 @@ final class NodeState {
   /** Begins the turns as soon as this server's promise allows, because the leader is gone. */
   void hastenTurn() {
     if (isFirstAttempt() && !hasYielded) {
-      long patience = preferred() * (options.electionTimeout() / 4);
-      earliestElection = Math.max(now, contact.promisedUntil()) + patience;
+      long delayNanos = preferred() * (options.electionTimeout() / 4);
+      earliestElection = Math.max(now, contact.promisedUntil()) + delayNanos;
       electionDeadline = Math.min(electionDeadline, turn());
     }
   }
@@ -448,10 +448,10 @@ final class NodeState {
   /** Returns the number of voters that should lead rather than this server. */
   int preferred() {
     ClusterConfiguration configuration = configuration();
-    if (diskFull || health.isStuck(now) || options.witness()) {
+    if (diskFull || applyStall.isStuck(now) || options.witness()) {
       return Math.max(0, configuration.voters().size() - 1);
     }
-    if (standing.isBlamed() || health.isLagging()) {
+    if (digestStatus.isMarkedDiverged() || applyStall.isLagging()) {
       return configuration.voters().size();
     }
     boolean hasPreferredEnded = ended != null

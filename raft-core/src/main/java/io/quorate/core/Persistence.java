@@ -258,8 +258,8 @@ final class Persistence {
    * nobody may forget what was applied. Only the successes after a failed command prove nothing.
    */
   private long appliedToRecord(NodeState state) {
-    return state.health.needsSnapshot()
-        ? state.health.undoneCommand()
+    return state.applyStall.needsSnapshot()
+        ? state.applyStall.undoneCommand()
         : Math.max(written.appliedIndex(), state.lastApplied);
   }
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PlannedTransfer {
   /** Number of election timeouts for which the target may gain nothing on the leader. */
-  private static final int PATIENCE = 10;
+  private static final int MAX_IDLE_TIMEOUTS = 10;
 
   /** Requests that wait for this transfer. */
   final List<TransferRequest> requests = new ArrayList<>();
@@ -33,7 +33,7 @@ final class PlannedTransfer {
     this.state = state;
     this.leader = leader;
     this.target = target;
-    this.memberProbe = new MemberProbe(state, leader, 1, PATIENCE);
+    this.memberProbe = new MemberProbe(state, leader, 1, MAX_IDLE_TIMEOUTS);
   }
 
   NodeId target() {

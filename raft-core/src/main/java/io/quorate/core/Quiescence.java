@@ -90,7 +90,7 @@ final class Quiescence {
         && state.lastApplied == last
         && state.persistence.durableIndex() == last
         && state.hasCommittedInTerm()
-        && !state.health.isStuck(state.now)
+        && !state.applyStall.isStuck(state.now)
         && !isAnyStateDisputed(leader)
         && leader.change == null
         && leader.earlyChanges.isEmpty()
@@ -105,7 +105,7 @@ final class Quiescence {
 
   /** Returns whether heartbeats must go on, because the verdicts about states travel with them. */
   private boolean isAnyStateDisputed(Leader leader) {
-    return state.standing.isBlamed()
+    return state.digestStatus.isMarkedDiverged()
         || leader.followers.stream()
             .anyMatch(follower -> follower.contact.comparison.isDisputed() && !isGone(follower));
   }
@@ -216,7 +216,7 @@ final class Quiescence {
         && state.persistence.durableIndex() == last
         && (state.lastApplied == last || state.options.witness())
         && !lost.contains(request.from())
-        && !state.standing.isBlamed()
+        && !state.digestStatus.isMarkedDiverged()
         && state.quiescentFollower.agree();
     if (agrees) {
       state.electionDeadline = Long.MAX_VALUE;

@@ -71,11 +71,11 @@ public final class RaftCore {
   private final WaitCheck waitCheck;
   private final CommitCoalescing coalescing;
   private final QuorumCheck quorumCheck;
-  private final SlowLinkRules slowMessages;
+  private final SlowLinkRules slowLinkRules;
   private final Formation formation;
   private final MemberDetails details;
   private final Membership membership;
-  private final WipedMemberRejoin returning;
+  private final WipedMemberRejoin rejoin;
   private final SnapshotRules snapshots;
   private final Reading reading;
   private final ForkForcing forced;
@@ -125,11 +125,11 @@ public final class RaftCore {
     waitCheck = new WaitCheck(state, election, transfer);
     coalescing = new CommitCoalescing(state, applying, transfer);
     quorumCheck = new QuorumCheck(state);
-    slowMessages = new SlowLinkRules(state, quorumCheck, relaySource);
+    slowLinkRules = new SlowLinkRules(state, quorumCheck, relaySource);
     formation = new Formation(state, election, start.listenTime());
     details = new MemberDetails(state, leaderLog);
     membership = new Membership(state, leaderLog, details);
-    returning = new WipedMemberRejoin(state, leaderLog, details);
+    rejoin = new WipedMemberRejoin(state, leaderLog, details);
     snapshots = new SnapshotRules(state, appending, applying);
     reading = new Reading(state, transfer);
     ForkFilter forks = new ForkFilter(state);
@@ -188,9 +188,9 @@ public final class RaftCore {
       applying.onApplied(applied.index());
     } else if (input instanceof Input.ReadsQueued queued) {
       // A restore may take any time, and reports no progress.
-      state.health.onReadsQueued(state.now, queued.areWaiting() && !applying.isRestoring());
+      state.applyStall.onReadsQueued(state.now, queued.areWaiting() && !applying.isRestoring());
     } else if (input instanceof Input.ThreadAwaited awaited) {
-      state.health.onThreadAwaited(state.now, awaited.nanos());
+      state.applyStall.onThreadAwaited(state.now, awaited.nanos());
       backlogCheck.onThreadAwaited(awaited.nanos());
     } else if (input instanceof Input.RequestsWaiting waiting) {
       waitCheck.meter.onRequests(waiting);
@@ -252,9 +252,9 @@ public final class RaftCore {
       election.onForgetLeader(forget.leader());
       voting.onLeaderGone();
     } else if (input instanceof Input.BytesArriving arriving) {
-      slowMessages.onArriving(arriving.from());
+      slowLinkRules.onArriving(arriving.from());
     } else if (input instanceof Input.BytesDelivered delivered) {
-      slowMessages.onDelivered(delivered.to());
+      slowLinkRules.onDelivered(delivered.to());
     } else if (input instanceof Input.EntriesLoaded loaded) {
       entryFetcher.onLoaded(loaded.request(), loaded.entries());
     } else if (input instanceof Input.EntriesMissing missing) {
@@ -363,7 +363,7 @@ public final class RaftCore {
     leaderLog.advanceCommit(leader);
     if (leaderLog.mayAppend()) {
       membership.flush(leader);
-      returning.flush(leader);
+      rejoin.flush(leader);
       outcomes.flush(leader);
     }
     // A configuration that has just taken effect may need fewer servers to commit (C6).
@@ -447,7 +447,7 @@ public final class RaftCore {
 
   /**
    * Returns the end of this leader's lease. Returns 0 if it has none, if the state machine has not
-   * received all committed entries, or if the state is blamed.
+   * received all committed entries, or if the state is marked as diverged.
    */
   public long leaseEnd() {
     return state.role instanceof Leader leader && applying.hasHandedOutAll() && !isWithheld()
@@ -492,7 +492,7 @@ public final class RaftCore {
 
   /** Returns whether entries or reads wait for the state machine. */
   public boolean isMachineBusy() {
-    return state.health.isBusy();
+    return state.applyStall.isBusy();
   }
 
   /** Returns the version of the commands at an index, which the log must contain. */
@@ -569,7 +569,7 @@ public final class RaftCore {
         state.isRemoved(),
         state.hasLostDisk(),
         state.diskFull,
-        applying.failures().failed() != null || state.health.isStuck(state.now)
+        applying.failures().failed() != null || state.applyStall.isStuck(state.now)
             ? state.lastApplied + 1
             : 0,
         state.role instanceof Leader leader ? progress(leader) : List.of(),
@@ -597,13 +597,13 @@ public final class RaftCore {
       clocks.putAll(state.clocks.comparedWithOwn());
     }
     return new HealthFacts(
-        state.health.applyingSince(),
+        state.applyStall.applyingSince(),
         applying.failures().failedSince(),
         progressAt,
         clocks,
         voteResponseHints.lostDisks(),
         outcomes.open(),
-        state.health.undoneCommand());
+        state.applyStall.undoneCommand());
   }
 
   /** Returns the latest time of all entries, in milliseconds since 1970. */
@@ -629,9 +629,11 @@ public final class RaftCore {
     return digests.standings();
   }
 
-  /** Returns whether the state of this server is blamed, and no operator has named it. */
+  /**
+   * Returns whether the state of this server is marked as diverged, and no operator has named it.
+   */
   public boolean isWithheld() {
-    return state.standing.isWithheld();
+    return state.digestStatus.blocksSnapshots();
   }
 
   /** Returns the backlog of the state machine, or null if a request would not wait too long. */

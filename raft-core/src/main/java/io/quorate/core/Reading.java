@@ -187,7 +187,7 @@ final class Reading {
     if (state.diskFull && response.index() > state.log.lastIndex()) {
       // The leader sends no entries to this server, so the reads would wait for their timeouts.
       fail(reads, Refusal.DISK_FULL);
-    } else if (state.health.hangs(state.now)) {
+    } else if (state.applyStall.hangs(state.now)) {
       fail(reads, Refusal.STALLED);
     } else {
       state.outbox.add(new Effect.ReadsReady(reads, response.index(), Long.MAX_VALUE));

@@ -47,7 +47,7 @@ final class SelfCheck {
   /** Time since which the configuration has named another disk for this server, or -1. */
   private long otherDiskSince = -1;
 
-  /** Time at which this leader hands over because its state is blamed, or -1. */
+  /** Time at which this leader hands over because its state is marked as diverged, or -1. */
   private long handOverAt = -1;
 
   /** Time at which this leader gives way because it cannot copy its state, or -1. */
@@ -61,9 +61,9 @@ final class SelfCheck {
 
   void flush() {
     checkStateMachine();
-    state.standing.checkJoining();
-    checkBlame();
-    checkCopy();
+    state.digestStatus.checkJoining();
+    checkDivergence();
+    checkStateToSend();
     checkRemoval();
     checkDisk();
   }
@@ -74,7 +74,7 @@ final class SelfCheck {
    * applied more, the command itself hangs, and another leader would not help.
    */
   private void checkStateMachine() {
-    if (!state.health.isStuck(state.now)) {
+    if (!state.applyStall.isStuck(state.now)) {
       stalled = false;
       return;
     }
@@ -102,7 +102,7 @@ final class SelfCheck {
     NodeId best = LeadershipTransfer.best(state, leader);
     Progress follower = best == null ? null : leader.follower(best);
     boolean hangsOutsideApply =
-        state.health.hangs(state.now) && state.lastApplied == state.log.lastIndex();
+        state.applyStall.hangs(state.now) && state.lastApplied == state.log.lastIndex();
     long needed = hangsOutsideApply ? state.lastApplied : state.lastApplied + 1;
     boolean isBetter = follower != null
         && (follower.contact.reachedIndex() >= needed
@@ -119,7 +119,7 @@ final class SelfCheck {
     String what = "its state contains a command that counts as failed, and no other server can send"
         + " a snapshot: ";
     return state.role instanceof Leader leader
-            && state.health.isBeyondRepair(state.now)
+            && state.applyStall.isBeyondRepair(state.now)
             && !transfer.isUnderWay()
             && successor(leader) == null
             && !isAnyoneCatchingUp(leader)
@@ -147,12 +147,12 @@ final class SelfCheck {
   }
 
   /**
-   * Transfers the leadership if the state of this leader is blamed, because it gives wrong answers
-   * and may send no snapshot. The leader first waits for an election timeout, in which the digest
-   * of a slow voter may still form a majority that clears it.
+   * Transfers the leadership if the state of this leader is marked as diverged, because it gives
+   * wrong answers and may send no snapshot. The leader first waits for an election timeout, in
+   * which the digest of a slow voter may still form a majority that clears it.
    */
-  private void checkBlame() {
-    if (!state.standing.isWithheld() || !(state.role instanceof Leader leader)) {
+  private void checkDivergence() {
+    if (!state.digestStatus.blocksSnapshots() || !(state.role instanceof Leader leader)) {
       handOverAt = -1;
     } else if (handOverAt < 0) {
       handOverAt = state.now + state.options.electionTimeout();
@@ -175,7 +175,7 @@ final class SelfCheck {
    * a fresh copy of that database. This leader may make none, so the follower never catches up, and
    * nothing commits until a server with a correct state leads.
    */
-  private void checkCopy() {
+  private void checkStateToSend() {
     if (!state.snapshot.isLight()
         || !(state.role instanceof Leader)
         || state.commitIndex == state.log.lastIndex()
@@ -227,6 +227,6 @@ final class SelfCheck {
 
   /** Returns the time of the next check of the state machine. */
   long deadline() {
-    return state.health.deadline(state.now);
+    return state.applyStall.deadline(state.now);
   }
 }

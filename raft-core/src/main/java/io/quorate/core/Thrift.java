@@ -23,8 +23,8 @@ import io.quorate.model.NodeId;
  * votes of the state machines.
  *
  * <p>A chosen voter must be fit to lead, because a held one has the shorter log in the next
- * election. So it is no witness, has no lower priority, no full disk, no state that is blamed or
- * awaits a repair, and its state machine makes progress.
+ * election. So it is no witness, has no lower priority, no full disk, no state that is marked as
+ * diverged or awaits a repair, and its state machine makes progress.
  *
  * <p>Held entries stay in the cache and the log, so they cost no disk read and no snapshot.
  *

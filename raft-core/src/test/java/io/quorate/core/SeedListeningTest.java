@@ -72,7 +72,7 @@ class SeedListeningTest {
     Server server = start(A);
     for (int i = 0; i < 3; i++) {
       call(server);
-      server.pass(Formation.CALL_PATIENCE_NANOS - 1);
+      server.pass(Formation.CALL_TIMEOUT_NANOS - 1);
       assertThat(hasConfiguration(server)).isFalse();
     }
     assertThat(Server.only(Effect.ClusterAwaited.class, server.flush()))
@@ -98,7 +98,7 @@ class SeedListeningTest {
     server.receive(new SeedReport(LogId.FIRST, first, A, 9, offer, false));
     assertThat(hasConfiguration(server)).isFalse();
 
-    server.pass(Formation.CALL_PATIENCE_NANOS);
+    server.pass(Formation.CALL_TIMEOUT_NANOS);
     assertThat(server.core.status().configuration()).isEqualTo(offer);
   }
 
