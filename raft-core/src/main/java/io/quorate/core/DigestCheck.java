@@ -239,7 +239,7 @@ final class DigestCheck {
   }
 
   /** Returns the conclusions that this server knows. */
-  DigestVerdicts standings() {
+  DigestVerdicts verdicts() {
     Map<NodeId, Blame> followers = new TreeMap<>();
     if (state.role instanceof Leader leader) {
       leader.followers.forEach(

@@ -625,8 +625,8 @@ public final class RaftCore {
   }
 
   /** Returns whose state counts as wrong, as far as this server knows. */
-  public DigestVerdicts standings() {
-    return digests.standings();
+  public DigestVerdicts verdicts() {
+    return digests.verdicts();
   }
 
   /**

@@ -114,11 +114,11 @@ class BlameTest {
   }
 
   private List<Blame> blames() {
-    DigestVerdicts standings = server.core.standings();
+    DigestVerdicts verdicts = server.core.verdicts();
     return List.of(
-        standings.own(),
-        standings.followers().getOrDefault(B, NONE),
-        standings.followers().getOrDefault(C, NONE));
+        verdicts.own(),
+        verdicts.followers().getOrDefault(B, NONE),
+        verdicts.followers().getOrDefault(C, NONE));
   }
 
   private void leadWith(long a, long b, long c) {
@@ -156,8 +156,8 @@ class BlameTest {
   void agreement() {
     leadWith(RIGHT, RIGHT, RIGHT);
     assertThat(sentChecks()).isEmpty();
-    assertThat(server.core.standings().mayShare()).isTrue();
-    assertThat(server.core.standings().isBlamed()).isFalse();
+    assertThat(server.core.verdicts().mayShare()).isTrue();
+    assertThat(server.core.verdicts().isMarkedDiverged()).isFalse();
   }
 
   @Test
@@ -167,7 +167,7 @@ class BlameTest {
     take(10, RIGHT);
     heartbeatOfB();
     assertThat(sentChecks()).isEmpty();
-    assertThat(server.core.standings().unconfirmed()).isFalse();
+    assertThat(server.core.verdicts().unconfirmed()).isFalse();
   }
 
   @Test
@@ -201,7 +201,7 @@ class BlameTest {
     assertThat(blames()).containsOnly(NONE);
     answer(C, 50, RIGHT);
     assertThat(blames()).containsExactly(OUTVOTED, NONE, NONE);
-    assertThat(server.core.standings().mayShare()).isFalse();
+    assertThat(server.core.verdicts().mayShare()).isFalse();
   }
 
   @Test
@@ -348,7 +348,7 @@ class BlameTest {
     restart();
     heartbeatOfB();
     assertThat(sentChecks()).isEmpty();
-    assertThat(server.core.standings().mayShare()).isTrue();
+    assertThat(server.core.verdicts().mayShare()).isTrue();
     take(5, 1);
     take(10, RIGHT);
     heartbeatOfB();
@@ -357,9 +357,9 @@ class BlameTest {
         .containsExactly(new Report(Ruling.NONE, new StateDigest(10, RIGHT), true));
 
     verdict(5, 1, NONE);
-    assertThat(server.core.standings().mayShare()).isFalse();
+    assertThat(server.core.verdicts().mayShare()).isFalse();
     verdict(10, RIGHT, NONE);
-    assertThat(server.core.standings().unconfirmed()).isFalse();
+    assertThat(server.core.verdicts().unconfirmed()).isFalse();
     heartbeatOfB();
     assertThat(sentChecks()).isEmpty();
 
@@ -381,7 +381,7 @@ class BlameTest {
           List.of(),
           List.of()));
       server.flush();
-      assertThat(server.core.standings().unconfirmed()).isTrue();
+      assertThat(server.core.verdicts().unconfirmed()).isTrue();
     }
   }
 
@@ -476,7 +476,7 @@ class BlameTest {
     verdict(10, WRONG, OUTVOTED);
     server.settle();
     server.becomeLeader();
-    assertThat(server.core.standings().withheld()).isTrue();
+    assertThat(server.core.verdicts().withheld()).isTrue();
   }
 
   @Test
@@ -535,11 +535,11 @@ class BlameTest {
     heartbeatOfB();
     server.settle();
     assertThat(server.core.nextDeadline()).isGreaterThan(server.now + 3 * T);
-    assertThat(server.core.standings().withheld()).isTrue();
+    assertThat(server.core.verdicts().withheld()).isTrue();
 
     server.becomeLeader();
-    assertThat(server.core.standings().withheld()).isFalse();
-    assertThat(server.core.standings().isBlamed()).isTrue();
+    assertThat(server.core.verdicts().withheld()).isFalse();
+    assertThat(server.core.verdicts().isMarkedDiverged()).isTrue();
   }
 
   @Test
@@ -556,9 +556,9 @@ class BlameTest {
         new Report(ruling, StateDigest.NONE, false).toMessage(LogId.FIRST, B, A, before));
     server.receive(new Verdict(ruling, 10, true, false).toMessage(LogId.FIRST, B, A, before));
     server.receive(new Verdict(ruling, 10, true, true).toMessage(LogId.FIRST, B, A, before - 1));
-    assertThat(server.core.standings().withheld()).isTrue();
+    assertThat(server.core.verdicts().withheld()).isTrue();
 
     server.receive(new Verdict(ruling, 10, true, true).toMessage(LogId.FIRST, B, A, before));
-    assertThat(server.core.standings().withheld()).isFalse();
+    assertThat(server.core.verdicts().withheld()).isFalse();
   }
 }

@@ -14,7 +14,8 @@ import java.util.Map;
  * @param unconfirmed whether this server has restarted or joined, and can still learn that a
  *     majority agrees with its state
  * @param hasDigests whether the state machine has returned a digest
- * @param followers blame of each follower. Empty on servers that do not lead.
+ * @param followers why each follower is marked as diverged, if it is. Empty on servers that do not
+ *     lead.
  */
 public record DigestVerdicts(
     Blame own,
@@ -32,7 +33,7 @@ public record DigestVerdicts(
   }
 
   /** Returns whether the state of this server counts as wrong. */
-  public boolean isBlamed() {
+  public boolean isMarkedDiverged() {
     return own != Blame.NONE;
   }
 }

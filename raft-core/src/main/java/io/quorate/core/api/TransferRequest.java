@@ -10,7 +10,10 @@ public interface TransferRequest {
   @Nullable
   NodeId target();
 
-  /** Returns whether an operator has chosen the target, which may then lead although blamed. */
+  /**
+   * Returns whether an operator has chosen the target, which may then lead although marked as
+   * diverged.
+   */
   default boolean isNamed() {
     return target() != null;
   }

@@ -56,9 +56,9 @@ public record BackupAdmission(NodeContext node, Admission<?, ?> admission, Backu
   }
 
   private void requireUnblamedState() {
-    DigestVerdicts standings = node.core().standings();
-    if (standings.withheld()) {
-      throw new SnapshotFailedException(DivergenceFindings.problem(node.self(), standings.own())
+    DigestVerdicts verdicts = node.core().verdicts();
+    if (verdicts.withheld()) {
+      throw new SnapshotFailedException(DivergenceFindings.problem(node.self(), verdicts.own())
           + ". Back up another server. If this state is the right one, name the server (quorate"
           + " backup --from), or transfer the leadership to it first");
     }

@@ -76,7 +76,7 @@ public final class RequestGate {
   }
 
   private String blame() {
-    return DivergenceFindings.problem(self, core.standings().own());
+    return DivergenceFindings.problem(self, core.verdicts().own());
   }
 
   /** Ends the open requests as soon as the state is blamed, because it would answer them. */

@@ -69,7 +69,7 @@ final class ShutdownSnapshot {
   void take(@Nullable LogEntry open) {
     if (light == null
         || commands.lastResultIndex() <= group.status().snapshot().index()
-        || group.standings().withheld()) {
+        || group.verdicts().withheld()) {
       skip();
       return;
     }

@@ -350,7 +350,7 @@ public final class StateCapture {
    * because it would stop the other groups of this server too.
    */
   private boolean isHeldBack() {
-    return group.standings().withheld() && !group.status().diskFull() && !trigger.isFarOverdue();
+    return group.verdicts().withheld() && !group.status().diskFull() && !trigger.isFarOverdue();
   }
 
   private void capture(long now, SessionTableSnapshot sessions, List<PendingSnapshot> served) {

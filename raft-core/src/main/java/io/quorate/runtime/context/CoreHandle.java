@@ -121,9 +121,9 @@ public final class CoreHandle {
   }
 
   /** Returns whose state counts as wrong, as far as this server knows. */
-  public DigestVerdicts standings() {
+  public DigestVerdicts verdicts() {
     synchronized (core) {
-      return core.standings();
+      return core.verdicts();
     }
   }
 

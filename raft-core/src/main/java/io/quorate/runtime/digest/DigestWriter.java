@@ -103,9 +103,9 @@ public final class DigestWriter {
   }
 
   private void write() {
-    DigestVerdicts standings = group.standings();
+    DigestVerdicts verdicts = group.verdicts();
     List<KeyedDigest> digests = journal.from(
-        group.status().snapshot().index(), !standings.isBlamed() && !standings.unconfirmed());
+        group.status().snapshot().index(), !verdicts.isMarkedDiverged() && !verdicts.unconfirmed());
     if (store == null || digests.equals(stored.digests())) {
       return;
     }

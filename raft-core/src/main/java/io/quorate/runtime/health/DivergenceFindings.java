@@ -24,16 +24,16 @@ public final class DivergenceFindings {
 
   /** Returns the finding of a leader about a follower, or null. */
   static @Nullable Finding ofFollower(
-      NodeId leader, FollowerStatus follower, DigestVerdicts standings) {
+      NodeId leader, FollowerStatus follower, DigestVerdicts verdicts) {
     NodeId id = follower.id();
-    Blame blame = standings.followers().getOrDefault(id, Blame.NONE);
+    Blame blame = verdicts.followers().getOrDefault(id, Blame.NONE);
     StateDifference difference = follower.difference();
     if (blame != Blame.NONE) {
-      boolean isRangeKnown = difference != null && !standings.isBlamed();
+      boolean isRangeKnown = difference != null && !verdicts.isMarkedDiverged();
       return blamed(id, problem(id, blame) + (isRangeKnown ? " since " + difference : "") + ".");
     }
     // Every right state differs from that of a blamed leader.
-    if (difference == null || standings.isBlamed()) {
+    if (difference == null || verdicts.isMarkedDiverged()) {
       return null;
     }
     return finding(

@@ -67,7 +67,7 @@ final class MemberFindings {
 
   /** Returns the findings at this time. The list is empty if this server does not lead. */
   synchronized List<Finding> find(
-      CoreStatus status, HealthFacts healthFacts, DigestVerdicts standings, long now) {
+      CoreStatus status, HealthFacts healthFacts, DigestVerdicts verdicts, long now) {
     ClusterConfiguration configuration = status.configuration();
     Map<NodeId, FollowerStatus> members = new TreeMap<>();
     Set<NodeId> failed = new TreeSet<>();
@@ -91,7 +91,7 @@ final class MemberFindings {
     for (FollowerStatus member : members.values()) {
       Finding finding = find(member, status, risk, now);
       if (finding == null) {
-        finding = DivergenceFindings.ofFollower(status.self(), member, standings);
+        finding = DivergenceFindings.ofFollower(status.self(), member, verdicts);
       }
       if (finding == null) {
         long progressAt = healthFacts.progressAt().getOrDefault(member.id(), 0L);

@@ -94,14 +94,14 @@ public final class NodeHealth {
     boolean mayLackEntries = leader.mayLackEntries();
     CoreStatus status = group.status();
     HealthFacts healthFacts = group.healthFacts();
-    DigestVerdicts standings = group.standings();
+    DigestVerdicts verdicts = group.verdicts();
     String noMember = group.whyNoMember();
     Backlog backlog = group.backlog();
     ServiceMonitor.Assessment verdict = service.verdict();
     long now = workers.nanoTime();
-    List<Finding> findings = new ArrayList<>(members.find(status, healthFacts, standings, now));
-    if (standings.isBlamed() && status.stopReason() == null) {
-      findings.add(0, DivergenceFindings.ofSelf(status.self(), standings.own()));
+    List<Finding> findings = new ArrayList<>(members.find(status, healthFacts, verdicts, now));
+    if (verdicts.isMarkedDiverged() && status.stopReason() == null) {
+      findings.add(0, DivergenceFindings.ofSelf(status.self(), verdicts.own()));
     }
     Remedy remedy = status.stopReason() == null ? Remedy.NONE : group.remedy();
     Finding problem = status.stopReason() != null
@@ -128,7 +128,7 @@ public final class NodeHealth {
     if (receivesNothing(status)) {
       leader.onFallingBehind();
     }
-    if (waitsFor.isEmpty() && standings.isBlamed()) {
+    if (waitsFor.isEmpty() && verdicts.isMarkedDiverged()) {
       waitsFor = "the state of " + status.self() + " differs from that of other servers";
     }
     if (waitsFor.isEmpty() && backlog != null && backlog.isLagging()) {
@@ -139,7 +139,7 @@ public final class NodeHealth {
       waitsFor = status.self() + " is finding out whether it has all entries";
     }
     if (waitsFor.isEmpty()
-        && standings.unconfirmed()
+        && verdicts.unconfirmed()
         && catchUp.hasDigestedWithin(VERDICT_NANOS, now)) {
       catchUp.request(); // The read wakes a quiescent group, whose heartbeats bring the verdict.
       waitsFor = status.self() + " is finding out whether its state equals that of the others";

@@ -135,7 +135,7 @@ final class SnapshotSender {
 
   /** Starts to send a snapshot of this server's own state machine to all other members. */
   void share(StoredSnapshot snapshot, long now) {
-    if (!group.standings().mayShare()) {
+    if (!group.verdicts().mayShare()) {
       return;
     }
     CoreStatus status = group.status();
@@ -214,7 +214,7 @@ final class SnapshotSender {
   /** Sends the chunks that are due. Returns the time of the next one. */
   long onTime(long now) {
     long next = reviewPauses(now);
-    boolean isWithheld = !streams.isEmpty() && group.standings().withheld();
+    boolean isWithheld = !streams.isEmpty() && group.verdicts().withheld();
     for (OutgoingSnapshot stream : new ArrayList<>(streams.values())) {
       if (isWithheld) {
         fail(stream, "the state of this server differs from that of others", now);
