@@ -64,7 +64,7 @@ final class BacklogCheck {
   private final Election election;
   private final LeadershipTransfer transfer;
   private final long timeout;
-  private final BacklogApplyRate pace;
+  private final BacklogApplyRate applyRate;
   private final BacklogThreadWait turns;
 
   private boolean isLong;
@@ -93,7 +93,7 @@ final class BacklogCheck {
     this.election = election;
     this.transfer = transfer;
     this.timeout = state.options.requestTimeout();
-    this.pace = new BacklogApplyRate(timeout / WINDOWS);
+    this.applyRate = new BacklogApplyRate(timeout / WINDOWS);
     this.turns = new BacklogThreadWait(timeout);
     this.askAt = state.now;
     this.handOverAt = state.now;
@@ -113,7 +113,7 @@ final class BacklogCheck {
   /** See {@link RaftCore#backlogWith}. */
   Backlog backlogWith(long commands) {
     long all = entriesAhead() + commands;
-    return new Backlog(all, pace.leastTime(all), false, false);
+    return new Backlog(all, applyRate.leastTime(all), false, false);
   }
 
   private boolean hasBacklog() {
@@ -165,7 +165,7 @@ final class BacklogCheck {
 
   private void measure() {
     received = state.role instanceof Leader ? received : state.log.lastIndex();
-    pace.update(
+    applyRate.update(
         state.lastApplied,
         state.commitIndex,
         state.lastApplied + entriesAhead(),
@@ -176,7 +176,7 @@ final class BacklogCheck {
       wait = Math.max(wait, state.now - restoringSince);
     } else {
       restoringSince = -1;
-      wait = isLong ? pace.mostTime(entriesAhead()) : pace.leastTime(entriesAhead());
+      wait = isLong ? applyRate.mostTime(entriesAhead()) : applyRate.leastTime(entriesAhead());
     }
     if (wait > timeout) {
       isLong = true;
