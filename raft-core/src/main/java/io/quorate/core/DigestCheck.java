@@ -224,14 +224,14 @@ final class DigestCheck {
     long voters = configuration.allVoters().stream()
         .filter(voter -> !configuration.member(voter).isWitness())
         .count();
-    DigestMajority jury = new DigestMajority(List.copyOf(cases.values()), voters);
-    Ruling aboutSelf = jury.judge(self);
+    DigestMajority majority = new DigestMajority(List.copyOf(cases.values()), voters);
+    Ruling aboutSelf = majority.judge(self);
     if (aboutSelf != null) {
       digestStatus.onRuling(aboutSelf, state.log.lastIndex());
     }
     for (Progress follower : leader.followers) {
       Case known = cases.get(follower.id);
-      Ruling ruling = known == null ? null : jury.judge(known);
+      Ruling ruling = known == null ? null : majority.judge(known);
       if (ruling != null && follower.contact.comparison.onRuling(ruling)) {
         sendVerdict(follower);
       }

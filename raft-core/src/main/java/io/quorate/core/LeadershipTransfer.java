@@ -85,7 +85,8 @@ final class LeadershipTransfer {
     if (isUnderWay()) {
       join(request);
     } else if (wanted == null) {
-      boolean isAnyDiverged = leader.followers.stream().anyMatch(each -> each.contact.isBlamed());
+      boolean isAnyDiverged =
+          leader.followers.stream().anyMatch(each -> each.contact.isMarkedDiverged());
       end(
           request,
           "no other voter answers" + (isAnyDiverged ? ", except those whose state differs" : ""));
@@ -119,7 +120,7 @@ final class LeadershipTransfer {
 
   private static boolean isMarkedDiverged(Leader leader, NodeId node) {
     return leader.followers.stream()
-        .anyMatch(each -> each.id.equals(node) && each.contact.isBlamed());
+        .anyMatch(each -> each.id.equals(node) && each.contact.isMarkedDiverged());
   }
 
   /** Lets a request wait for the transfer under way, unless it names another target. */

@@ -20,7 +20,7 @@ public final class DigestComparison {
   /** Last conclusion about the follower's state. */
   private Ruling ruling = Ruling.NONE;
 
-  /** An operator has named the follower for a transfer although it is blamed. */
+  /** An operator has named the follower for a transfer although it is marked as diverged. */
   private boolean isNamed;
 
   /** Time from which on the next verdict may be sent without a report. */
@@ -70,7 +70,7 @@ public final class DigestComparison {
     }
   }
 
-  /** Takes a report. The blame in it is news if it comes from an earlier leader. */
+  /** Takes a report. A mark as diverged in it is news if it comes from an earlier leader. */
   public void onReport(Report next) {
     report = next;
     if (next.ruling().blames()
@@ -130,7 +130,10 @@ public final class DigestComparison {
     return difference;
   }
 
-  /** Returns whether the follower differs from the leader, or is blamed together with it. */
+  /**
+   * Returns whether the follower differs from the leader, or is marked as diverged together with
+   * it.
+   */
   public boolean isDisputed() {
     return difference != null || ruling.blames();
   }

@@ -12,10 +12,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>If a majority of the voters with state machines have the same digest, every server with
- *       another one is blamed, and every server with that one is cleared.
- *   <li>Otherwise a server that has restarted is blamed if it differs from a voter that has not,
- *       because a restart is the moment at which another release or a damaged state comes in.
- *   <li>Otherwise nothing changes. So blame outlasts the majority that has found it.
+ *       another one is marked as diverged, and every server with that one is cleared.
+ *   <li>Otherwise a server that has restarted is marked as diverged if it differs from a voter that
+ *       has not, because a restart is the moment at which another release or a damaged state comes
+ *       in.
+ *   <li>Otherwise nothing changes. So the mark outlasts the majority that has found it.
  * </ol>
  *
  * <p>A server that has joined counts as restarted. A voter counts as not restarted if it has kept
@@ -36,7 +37,7 @@ public final class DigestMajority {
   /**
    * A server whose digest at the index is known.
    *
-   * @param blame blame from earlier rulings
+   * @param blame mark as diverged from earlier rulings
    */
   public record Case(StateDigest digest, boolean isVoter, History history, Blame blame) {}
 

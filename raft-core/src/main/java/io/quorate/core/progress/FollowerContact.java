@@ -62,7 +62,7 @@ public final class FollowerContact {
   }
 
   /** Returns whether the state of the follower counts as wrong. */
-  public boolean isBlamed() {
+  public boolean isMarkedDiverged() {
     return comparison.ruling().blames();
   }
 

@@ -26,13 +26,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FullDiskFollower {
   /** Number of election timeouts in which the follower's own snapshots may still free the disk. */
-  private static final int PATIENCE = 20;
+  private static final int TIMEOUTS_TO_FREE_DISK = 20;
 
-  /** Number of times that the patience doubles after a failed snapshot. */
+  /** Number of times that the wait doubles after a failed snapshot. */
   private static final int MAX_DOUBLINGS = 5;
 
   /** Number of election timeouts after a failed snapshot, while no quorum has room. */
-  private static final int URGENT_PATIENCE = 2;
+  private static final int URGENT_TIMEOUTS = 2;
 
   private static final long UNKNOWN = -1;
 
@@ -146,7 +146,7 @@ public final class FullDiskFollower {
   }
 
   private boolean isOverdue(long now) {
-    int timeouts = isUrgent && doublings > 0 ? URGENT_PATIENCE : PATIENCE << doublings;
+    int timeouts = isUrgent && doublings > 0 ? URGENT_TIMEOUTS : TIMEOUTS_TO_FREE_DISK << doublings;
     return isFull() && now - unchangedSince >= timeouts * electionTimeout;
   }
 }

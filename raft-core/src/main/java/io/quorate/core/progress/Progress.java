@@ -402,7 +402,7 @@ public final class Progress {
 
   /** Returns whether nothing speaks against the follower's disk and state, as a leader needs. */
   public boolean isIntact() {
-    return !disk.isLost() && !contact.isBlamed() && !contact.report().needsSnapshot();
+    return !disk.isLost() && !contact.isMarkedDiverged() && !contact.report().needsSnapshot();
   }
 
   public long replicationId() {

@@ -12,14 +12,14 @@ public final class RelayMonitor {
    * Returns whether the source has left the learner without committed entries for this long. Once
    * this is so, it stays so until the learner has caught up.
    */
-  public boolean neglects(Progress learner, long commitIndex, long patience, long now) {
+  public boolean neglects(Progress learner, long commitIndex, long timeoutNanos, long now) {
     if (learner.matchIndex() >= commitIndex) {
       lacksSince = -1;
       isNeglected = false;
     } else if (lacksSince < 0 || (!isNeglected && learner.progressAt() > lacksSince)) {
       lacksSince = now;
     } else {
-      isNeglected |= now - lacksSince >= patience;
+      isNeglected |= now - lacksSince >= timeoutNanos;
     }
     return isNeglected;
   }
