@@ -74,7 +74,7 @@ final class StateImage {
 
   private final boolean allowsViews;
   private final boolean hasDigest;
-  private final AncestorTracker enclosures = new AncestorTracker();
+  private final AncestorTracker ancestors = new AncestorTracker();
   private final IdentityHashMap<Object, Occurrence> mutables = new IdentityHashMap<>();
 
   /** The collections behind unmodifiable wrappers. Several wrappers may share one. */
@@ -99,15 +99,15 @@ final class StateImage {
     if (layout.kind == Kind.CONSTANT || layout.kind == Kind.ENUM) {
       return value;
     } else if (layout.isValue || isRestoredLock(value, place)) {
-      enclosures.enter();
+      ancestors.enter();
       Object image = ofObject(layout, value, place);
-      enclosures.leaveValue(value);
+      ancestors.leaveValue(value);
       return image;
     } else if ((layout.kind == Kind.COLLECTION || layout.kind == Kind.MAP)
         && CollectionUnwrapper.isWrapper(layout.type)) {
       return ofWrapper(layout, value, place);
     } else if (layout.kind == Kind.COLLECTION && isRefusedView(value)) {
-      return new Repeated(List.of(), enclosures.ofMutable(), null);
+      return new Repeated(List.of(), ancestors.ofMutable(), null);
     }
     return ofObject(layout, value, place);
   }
@@ -130,7 +130,7 @@ final class StateImage {
     if (!content.isReadOnly() && !CollectionUnwrapper.isWrapper(inner.getClass())) {
       return image(layout.declared, inner, place);
     }
-    AncestorTracker.Scope scope = enclosures.ofMutable();
+    AncestorTracker.Scope scope = ancestors.ofMutable();
     Occurrence first = mutables.get(inner);
     if (first != null) {
       return new Repeated(List.of(first), scope, first.image);
@@ -145,7 +145,7 @@ final class StateImage {
     if (!isMutable(layout, value)) {
       return node(layout, value, place);
     }
-    Occurrence here = new Occurrence(place, enclosures.ofMutable());
+    Occurrence here = new Occurrence(place, ancestors.ofMutable());
     Occurrence first = mutables.putIfAbsent(value, here);
     if (first != null) {
       return new Repeated(List.of(first), here.scope, first.image);
@@ -163,9 +163,9 @@ final class StateImage {
       Layout.Part part = layout.fields.get(i);
       Object content = part.of(value);
       if (layout.isDataClass && content != null) {
-        enclosures.enter();
+        ancestors.enter();
         fields[i] = image(part.type(), content, part.field());
-        enclosures.leaveProperty(part.field(), content);
+        ancestors.leaveProperty(part.field(), content);
       } else {
         fields[i] = image(part.type(), content, part.field());
       }
