@@ -31,8 +31,8 @@ final class CleanerThread implements Executor {
   }
 
   /** Ends the thread, or waits for this time. */
-  void stop(Duration patience) throws InterruptedException {
+  void stop(Duration timeout) throws InterruptedException {
     pool.shutdown();
-    pool.awaitTermination(patience.toNanos(), TimeUnit.NANOSECONDS);
+    pool.awaitTermination(timeout.toNanos(), TimeUnit.NANOSECONDS);
   }
 }

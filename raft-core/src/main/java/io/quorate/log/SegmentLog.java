@@ -94,7 +94,7 @@ public final class SegmentLog implements LogStorage {
   private static final int SEGMENT_BYTES = 64 << 20;
 
   /** Time for which {@link #close} waits for a running write. */
-  private static final Duration CLOSE_PATIENCE = Duration.ofMinutes(1);
+  private static final Duration CLOSE_TIMEOUT = Duration.ofMinutes(1);
 
   private final LogFiles files;
   private final AcknowledgedMark mark;
@@ -407,7 +407,7 @@ public final class SegmentLog implements LogStorage {
 
   @Override
   public void close() throws IOException {
-    close(CLOSE_PATIENCE);
+    close(CLOSE_TIMEOUT);
   }
 
   /**
@@ -415,10 +415,10 @@ public final class SegmentLog implements LogStorage {
    *
    * @throws IOException if closing fails, or if a write is still running after this time
    */
-  void close(Duration patience) throws IOException {
+  void close(Duration timeout) throws IOException {
     closed = true;
     ChannelFile.uninterrupted(() -> {
-      if (!tryLock(patience)) {
+      if (!tryLock(timeout)) {
         throw new IOException(
             "the log " + files.path("") + " stays open and locked, because a write has not ended");
       }
@@ -430,13 +430,13 @@ public final class SegmentLog implements LogStorage {
     });
   }
 
-  private boolean tryLock(Duration patience) throws IOException {
+  private boolean tryLock(Duration timeout) throws IOException {
     try {
-      verifier.stop(patience);
+      verifier.stop(timeout);
       if (cleanerReads instanceof CleanerThread thread) {
-        thread.stop(patience);
+        thread.stop(timeout);
       }
-      return writing.tryLock(patience.toNanos(), TimeUnit.NANOSECONDS);
+      return writing.tryLock(timeout.toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("the thread was interrupted while it closed the log");
