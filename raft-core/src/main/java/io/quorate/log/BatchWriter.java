@@ -76,7 +76,7 @@ final class BatchWriter {
    */
   boolean copy(Map<GroupId, List<LogEntry>> pieces) throws IOException {
     long bytes = pieces.values().stream().mapToLong(EntryBlock::estimatedBytes).sum();
-    if (segments.room().wasFull()) {
+    if (segments.diskSpace().wasFull()) {
       bytes += pieces.keySet().stream().mapToLong(index::stateBytes).sum();
     }
     if (!segments.makeRoom(bytes, pieces.size())) {

@@ -47,36 +47,37 @@ final class CleaningCutoff {
       Map<Long, Long> files,
       Map<Long, Long> liveBytes,
       Map<Long, Long> busyBytes,
-      DiskSpaceCheck room) {
-    if (busyBytes.isEmpty() || room.isShortAfter(AMPLE_COPIES * sum(liveBytes))) {
-      return best(files, liveBytes, room);
+      DiskSpaceCheck diskSpace) {
+    if (busyBytes.isEmpty() || diskSpace.isShortAfter(AMPLE_COPIES * sum(liveBytes))) {
+      return best(files, liveBytes, diskSpace);
     }
     Map<Long, Long> costs = new HashMap<>(liveBytes);
     busyBytes.forEach((first, bytes) -> costs.merge(first, (BUSY_WEIGHT - 1) * bytes, Long::sum));
-    boolean keepsBudget = sum(files) <= 2 * sum(costs) + 2 * room.segmentBytes();
+    boolean keepsBudget = sum(files) <= 2 * sum(costs) + 2 * diskSpace.segmentBytes();
     long firstBusy = Collections.min(busyBytes.keySet());
-    return best(keepsBudget ? new TreeMap<>(files).headMap(firstBusy, true) : files, costs, room);
+    return best(
+        keepsBudget ? new TreeMap<>(files).headMap(firstBusy, true) : files, costs, diskSpace);
   }
 
   private static long sum(Map<Long, Long> bytes) {
     return bytes.values().stream().mapToLong(Long::longValue).sum();
   }
 
-  private static long best(Map<Long, Long> files, Map<Long, Long> costs, DiskSpaceCheck room) {
+  private static long best(Map<Long, Long> files, Map<Long, Long> costs, DiskSpaceCheck diskSpace) {
     long best = NONE;
     long bestScore = Long.MIN_VALUE;
     long freed = 0;
     long cost = 0;
     // The last segment is still in use, so only a full disk gives it up.
-    int candidates = room.wasFull() ? files.size() : files.size() - 1;
+    int candidates = diskSpace.wasFull() ? files.size() : files.size() - 1;
     for (Map.Entry<Long, Long> file : files.entrySet()) {
       freed += file.getValue();
       cost += costs.getOrDefault(file.getKey(), 0L);
       if (candidates-- == 0) {
         break;
       }
-      if (fits(cost, freed, room)
-          && freed - cost >= requiredGain(cost, room)
+      if (fits(cost, freed, diskSpace)
+          && freed - cost >= requiredGain(cost, diskSpace)
           && freed - 2 * cost > bestScore) {
         best = file.getKey() + 1;
         bestScore = freed - 2 * cost;
@@ -85,34 +86,38 @@ final class CleaningCutoff {
     return best;
   }
 
-  private static boolean fits(long cost, long freed, DiskSpaceCheck room) {
-    long needed = cost + spareBytes(room.segmentBytes());
+  private static boolean fits(long cost, long freed, DiskSpaceCheck diskSpace) {
+    long needed = cost + spareBytes(diskSpace.segmentBytes());
     return cost == 0
-        || needed <= room.availableBytes()
-        || (mayUseReserve(cost, freed, room) && room.suffices(needed));
+        || needed <= diskSpace.availableBytes()
+        || (mayUseReserve(cost, freed, diskSpace) && diskSpace.suffices(needed));
   }
 
   /** A full server is about to take snapshots, which a large copy would deprive of their space. */
-  private static boolean mayUseReserve(long cost, long freed, DiskSpaceCheck room) {
-    return cost <= room.segmentBytes() && freed >= 4 * cost;
+  private static boolean mayUseReserve(long cost, long freed, DiskSpaceCheck diskSpace) {
+    return cost <= diskSpace.segmentBytes() && freed >= 4 * cost;
   }
 
   /**
    * Returns whether the copies for a cut may use the reserve for snapshots; see {@link #choose}.
    */
   static boolean mayUseReserve(
-      long cut, Map<Long, Long> files, Map<Long, Long> liveBytes, DiskSpaceCheck room) {
+      long cut, Map<Long, Long> files, Map<Long, Long> liveBytes, DiskSpaceCheck diskSpace) {
     return mayUseReserve(
-        sum(new TreeMap<>(liveBytes).headMap(cut)), sum(new TreeMap<>(files).headMap(cut)), room);
+        sum(new TreeMap<>(liveBytes).headMap(cut)),
+        sum(new TreeMap<>(files).headMap(cut)),
+        diskSpace);
   }
 
-  private static long requiredGain(long cost, DiskSpaceCheck room) {
-    long segment = room.segmentBytes();
-    if (room.wasFull()) {
+  private static long requiredGain(long cost, DiskSpaceCheck diskSpace) {
+    long segment = diskSpace.segmentBytes();
+    if (diskSpace.wasFull()) {
       return segment / 8;
     }
     // A copy that waits too long no longer fits on the disk.
-    return room.isShortAfter(cost + cost / 4) ? Math.max(segment, cost / 4) : cost + 2 * segment;
+    return diskSpace.isShortAfter(cost + cost / 4)
+        ? Math.max(segment, cost / 4)
+        : cost + 2 * segment;
   }
 
   /** Returns the space that copies leave for the writes of the groups. */

@@ -20,7 +20,7 @@ final class CleaningPace {
   private static final int SLOW = 1;
   private static final int FAST = 4;
 
-  private final DiskSpaceCheck room;
+  private final DiskSpaceCheck diskSpace;
 
   /** Cost of the copies at the beginning of the cycle. */
   private long plannedCost;
@@ -28,8 +28,8 @@ final class CleaningPace {
   /** Number of bytes that the groups have written during the cycle. */
   private long writtenBytes;
 
-  CleaningPace(DiskSpaceCheck room) {
-    this.room = room;
+  CleaningPace(DiskSpaceCheck diskSpace) {
+    this.diskSpace = diskSpace;
   }
 
   void onCycleBegun(long cost) {
@@ -46,7 +46,7 @@ final class CleaningPace {
   }
 
   boolean isSpaceShort() {
-    return room.isShortAfter(2 * plannedCost);
+    return diskSpace.isShortAfter(2 * plannedCost);
   }
 
   /** Returns the number of bytes to copy for each written one. */

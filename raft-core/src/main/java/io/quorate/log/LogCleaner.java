@@ -117,7 +117,7 @@ final class LogCleaner {
     this.writer = writer;
     this.reader = reader;
     this.background = background;
-    this.pace = new CleaningPace(segments.room());
+    this.pace = new CleaningPace(segments.diskSpace());
     this.pieceBytes = segments.capacity() / 16;
     this.smallPieceBytes = Math.max(1, pieceBytes / 8);
     this.checked = segments.newest();
@@ -197,7 +197,7 @@ final class LogCleaner {
 
   /** Returns whether to read the entries again. On a full disk, commands wait for the cycle. */
   private boolean isRetryDue() {
-    return ++stepsSinceFailure % RETRY_STEPS == 0 || segments.room().wasFull();
+    return ++stepsSinceFailure % RETRY_STEPS == 0 || segments.diskSpace().wasFull();
   }
 
   private void retryFailedRead() {
@@ -236,14 +236,14 @@ final class LogCleaner {
     }
     Map<Long, Long> live = index.liveBytesByFirstSegment();
     Map<Long, Long> busy = index.busyBytesByFirstSegment(segments.newest() - 1);
-    cut = CleaningCutoff.choose(segments.neededFiles(), live, busy, segments.room());
+    cut = CleaningCutoff.choose(segments.neededFiles(), live, busy, segments.diskSpace());
     if (cut != CleaningCutoff.NONE) {
       waiting.addAll(index.groupsBefore(cut));
     } else if (!beginMerge()) {
       return;
     }
     mayUseReserve =
-        CleaningCutoff.mayUseReserve(cut, segments.neededFiles(), live, segments.room());
+        CleaningCutoff.mayUseReserve(cut, segments.neededFiles(), live, segments.diskSpace());
     bytesBefore = segments.neededBytes();
     credit = 0;
     hasChanged = false;
@@ -266,7 +266,7 @@ final class LogCleaner {
     long plannedCost = 0;
     for (Map.Entry<GroupId, Tail> each : tails.entrySet()) {
       Tail tail = each.getValue();
-      if (!segments.room().isShortAfter(2 * (plannedCost + tail.bytes()))) {
+      if (!segments.diskSpace().isShortAfter(2 * (plannedCost + tail.bytes()))) {
         index.beginCopy(each.getKey(), tail);
         waiting.add(each.getKey());
         plannedCost += tail.bytes();
@@ -283,9 +283,9 @@ final class LogCleaner {
   private boolean canGoOn() throws IOException {
     long spareBytes = CleaningCutoff.spareBytes(segments.capacity());
     return cut <= segments.newest()
-        && segments.room().hasSpaceFor(spareBytes)
-        && (mayUseReserve || spareBytes <= segments.room().availableBytes())
-        && (cut != CleaningCutoff.NONE || !segments.room().isShortAfter(0));
+        && segments.diskSpace().hasSpaceFor(spareBytes)
+        && (mayUseReserve || spareBytes <= segments.diskSpace().availableBytes())
+        && (cut != CleaningCutoff.NONE || !segments.diskSpace().isShortAfter(0));
   }
 
   /** Begins to read the next entries of the cycle, unless a read has begun already. */

@@ -378,7 +378,7 @@ public final class SegmentLog implements LogStorage {
 
   private long marginBytes() {
     try {
-      return segments.room().marginBytes();
+      return segments.diskSpace().marginBytes();
     } catch (IOException e) {
       return 0; // Nobody knows. A write will say whether the disk still works.
     }

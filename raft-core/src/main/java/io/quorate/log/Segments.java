@@ -60,7 +60,7 @@ final class Segments implements AutoCloseable {
   private final long segmentBytes;
   private final FreeFiles free;
   private final FreeFiles rescue;
-  private final DiskSpaceCheck room;
+  private final DiskSpaceCheck diskSpace;
   private final RandomGenerator random;
   private final ByteBuffer buffer;
   private final SegmentList inUse;
@@ -102,7 +102,7 @@ final class Segments implements AutoCloseable {
     this.segmentBytes = size.bytes();
     this.free = new FreeFiles(files, segmentBytes / 16, segmentBytes / 4 * 5);
     this.rescue = new FreeFiles(files, segmentBytes / 16, segmentBytes / 4 * 5);
-    this.room = new DiskSpaceCheck(files, free, segmentBytes);
+    this.diskSpace = new DiskSpaceCheck(files, free, segmentBytes);
     this.random = random;
     this.buffer = ByteBuffer.allocateDirect((int) Math.min(MAX_BUFFER_BYTES, segmentBytes));
     this.newest = opened.newest();
@@ -113,13 +113,13 @@ final class Segments implements AutoCloseable {
         free,
         rescue,
         inUse,
-        room,
+        diskSpace,
         missing,
         () -> SegmentHeader.maxBytes(inUse.all().size()) + opened.index().stateBytes(),
         random);
     spare.measureState();
     spare.adopt(opened.unneeded());
-    room.check();
+    diskSpace.check();
     this.indexFiles = new IndexFiles(
         files, opened.older(), size.hasIndexFile(), CleaningCutoff.spareBytes(segmentBytes));
     indexFiles.deleteOrphans();
@@ -150,7 +150,7 @@ final class Segments implements AutoCloseable {
       throws IOException {
     SegmentName name =
         postponed != null ? postponed : new SegmentName(newest + 1, random.nextLong() | 1);
-    OpenLogFile file = source.open(name, room.wasFull());
+    OpenLogFile file = source.open(name, diskSpace.wasFull());
     postponed = file == null ? name : null;
     if (file == null) {
       return null;
@@ -187,7 +187,7 @@ final class Segments implements AutoCloseable {
   }
 
   private void release(List<SegmentName> freed) throws IOException {
-    int atOnce = room.isShortAfter(0) ? freed.size() : MAX_FREED_AT_ONCE;
+    int atOnce = diskSpace.isShortAfter(0) ? freed.size() : MAX_FREED_AT_ONCE;
     for (int i = 0; i < freed.size(); i++) {
       indexFiles.onFreed(freed.get(i));
       if (i < atOnce) {
@@ -195,7 +195,7 @@ final class Segments implements AutoCloseable {
       } else {
         free.deleteLater(freed.get(i));
       }
-      room.onSegmentsFreed();
+      diskSpace.onSegmentsFreed();
     }
   }
 
@@ -240,7 +240,7 @@ final class Segments implements AutoCloseable {
     }
     long growth = appender.growth(bytes + writes * MAX_CHANGE_BYTES);
     return growth == 0
-        || (room.hasSpaceFor(growth) && (!room.wasFull() || appender.tryToGrow(growth)));
+        || (diskSpace.hasSpaceFor(growth) && (!diskSpace.wasFull() || appender.tryToGrow(growth)));
   }
 
   /**
@@ -271,7 +271,7 @@ final class Segments implements AutoCloseable {
 
   /** Starts a new segment if the log no longer needs several old ones, or any on a full disk. */
   void freeUnneeded() throws IOException {
-    if (room.wasFull() || missing.isAny() || unneeded() >= MAX_UNNEEDED) {
+    if (diskSpace.wasFull() || missing.isAny() || unneeded() >= MAX_UNNEEDED) {
       freeAllUnneeded();
     }
   }
@@ -290,7 +290,7 @@ final class Segments implements AutoCloseable {
 
   /** Frees the segments without entries between the others, if the disk is full. */
   void freeGapsIfFull() throws IOException {
-    if (!room.isFull()) {
+    if (!diskSpace.isFull()) {
       return;
     }
     Set<Long> needed = index.segmentsWithEntries();
@@ -310,11 +310,11 @@ final class Segments implements AutoCloseable {
   }
 
   private boolean hasSpaceToRoll() {
-    return !room.wasFull() || free.hasSpare() || room.suffices(free.spareBytes());
+    return !diskSpace.wasFull() || free.hasSpare() || diskSpace.suffices(free.spareBytes());
   }
 
   private boolean canRescue() {
-    return room.wasFull() && rescue.hasSpare();
+    return diskSpace.wasFull() && rescue.hasSpare();
   }
 
   /** Continues in a new segment. */
@@ -336,7 +336,7 @@ final class Segments implements AutoCloseable {
     }
     // A very large state has no spare file, and the space for one may come only with this segment.
     boolean fitsState =
-        isEmpty() && CleaningCutoff.spareBytes(segmentBytes) <= room.availableBytes();
+        isEmpty() && CleaningCutoff.spareBytes(segmentBytes) <= diskSpace.availableBytes();
     if (canRescue()) {
       continueIn(start(rescue, isKept));
     } else if ((hasSpaceToRoll() || fitsState) && spare.provideForSegment()) {
@@ -346,7 +346,7 @@ final class Segments implements AutoCloseable {
 
   private LongPredicate usuallyKept() {
     // A gap needs a newer format. So the first one waits until the disk is full.
-    boolean allowsGaps = inUse.hasGaps() && room.isShortAfter(0);
+    boolean allowsGaps = inUse.hasGaps() && diskSpace.isShortAfter(0);
     return allowsGaps ? index.segmentsWithEntries()::contains : fromFirstEntry();
   }
 
@@ -363,7 +363,7 @@ final class Segments implements AutoCloseable {
       return false;
     }
     spare.measureState();
-    room.check();
+    diskSpace.check();
     return true;
   }
 
@@ -407,7 +407,7 @@ final class Segments implements AutoCloseable {
 
   /** Returns whether there is room for further commands. */
   boolean hasRoom() throws IOException {
-    return !room.isFull() && !lacksDescriptors();
+    return !diskSpace.isFull() && !lacksDescriptors();
   }
 
   /** Returns the segment with this number, or null if the log no longer needs it. */
@@ -446,8 +446,8 @@ final class Segments implements AutoCloseable {
     return spare;
   }
 
-  DiskSpaceCheck room() {
-    return room;
+  DiskSpaceCheck diskSpace() {
+    return diskSpace;
   }
 
   @Override

@@ -35,7 +35,7 @@ final class SpareFile {
   private final FreeFiles free;
   private final FreeFiles rescue;
   private final SegmentList inUse;
-  private final DiskSpaceCheck room;
+  private final DiskSpaceCheck diskSpace;
   private final MissingFiles missing;
   private final LongSupplier stateBytes;
   private final RandomGenerator random;
@@ -53,14 +53,14 @@ final class SpareFile {
       FreeFiles free,
       FreeFiles rescue,
       SegmentList inUse,
-      DiskSpaceCheck room,
+      DiskSpaceCheck diskSpace,
       MissingFiles missing,
       LongSupplier stateBytes,
       RandomGenerator random) {
     this.free = free;
     this.rescue = rescue;
     this.inUse = inUse;
-    this.room = room;
+    this.diskSpace = diskSpace;
     this.missing = missing;
     this.stateBytes = stateBytes;
     this.random = random;
@@ -89,15 +89,16 @@ final class SpareFile {
     if (bytes > 0
         && isRescueWorthwhile()
         && missing.isInPlace()
-        && room.hasSpaceFor(2 * bytes)
-        && (isStateSmall() || !room.isShortAfter(bytes))) {
+        && diskSpace.hasSpaceFor(2 * bytes)
+        && (isStateSmall() || !diskSpace.isShortAfter(bytes))) {
       rescue.ensureSpare(spareName());
     }
   }
 
   /** Provides a spare file that is large enough, so that the log can continue on a full disk. */
   void ensure() throws IOException {
-    if ((!room.wasFull() || isDueOnFullDisk()) && room.suffices(free.missingSpareBytes())) {
+    if ((!diskSpace.wasFull() || isDueOnFullDisk())
+        && diskSpace.suffices(free.missingSpareBytes())) {
       free.ensureSpare(spareName());
     }
   }
@@ -108,7 +109,7 @@ final class SpareFile {
 
   /** A file for a very large state would keep a small disk full for ever. */
   private boolean isStateSmall() {
-    return free.spareBytes() <= room.segmentBytes() / 8;
+    return free.spareBytes() <= diskSpace.segmentBytes() / 8;
   }
 
   /**
@@ -116,10 +117,10 @@ final class SpareFile {
    * already, so this creates one if there is space.
    */
   boolean provideForSegment() throws IOException {
-    if (room.wasFull()) {
+    if (diskSpace.wasFull()) {
       ensure();
     }
-    return !room.wasFull() || !isDueOnFullDisk();
+    return !diskSpace.wasFull() || !isDueOnFullDisk();
   }
 
   void measureState() {
@@ -132,10 +133,10 @@ final class SpareFile {
   /** Lets both files follow the state, which grows with new groups and control entries. */
   void afterWrite(long writtenBytes) throws IOException {
     unmeasuredBytes += writtenBytes;
-    if (unmeasuredBytes >= room.segmentBytes() / MEASUREMENTS) {
+    if (unmeasuredBytes >= diskSpace.segmentBytes() / MEASUREMENTS) {
       measureState();
-      if (free.missingSpareBytes() > 0 && !room.wasFull() && missing.isInPlace()) {
-        room.check();
+      if (free.missingSpareBytes() > 0 && !diskSpace.wasFull() && missing.isInPlace()) {
+        diskSpace.check();
         ensure();
       }
       ensureRescue();
@@ -144,7 +145,7 @@ final class SpareFile {
 
   /** Provides the spare file if that failed when it was due. */
   void ensureIfOwed() throws IOException {
-    if (free.isSpareOwed() && missing.isInPlace() && room.hasSpaceFor(2 * free.spareBytes())) {
+    if (free.isSpareOwed() && missing.isInPlace() && diskSpace.hasSpaceFor(2 * free.spareBytes())) {
       ensure();
     }
   }
@@ -154,20 +155,21 @@ final class SpareFile {
     shrinkIfFull(free);
     shrinkIfFull(rescue);
     // An outgrown file may fit again after a compaction, so it stays unless a segment has space.
-    boolean isUseless =
-        !rescue.hasSpare() && !isStateSmall() && room.availableBytes() >= room.segmentBytes();
-    if (room.wasFull() && isUseless && missing.isInPlace() && rescue.deleteAllBut(0)) {
-      room.onSegmentsFreed();
+    boolean isUseless = !rescue.hasSpare()
+        && !isStateSmall()
+        && diskSpace.availableBytes() >= diskSpace.segmentBytes();
+    if (diskSpace.wasFull() && isUseless && missing.isInPlace() && rescue.deleteAllBut(0)) {
+      diskSpace.onSegmentsFreed();
     }
   }
 
   private void shrinkIfFull(FreeFiles list) throws IOException {
-    if (room.wasFull()
+    if (diskSpace.wasFull()
         && list.hasLargeSpare()
-        && room.hasSpaceFor(list.bytesToShrink())
+        && diskSpace.hasSpaceFor(list.bytesToShrink())
         && missing.isInPlace()
         && list.shrink(spareName())) {
-      room.onSegmentsFreed();
+      diskSpace.onSegmentsFreed();
     }
   }
 
