@@ -35,7 +35,7 @@ public final class GroupLog {
   /** The log of a group for which nothing was ever written. */
   public static final RecoveredLog EMPTY = RecoveredLog.bootstrap(ClusterConfiguration.EMPTY);
 
-  private SparseIndex anchors;
+  private SparseIndex sparseIndex;
   private RecoveredLog log;
 
   /** Size of the stored form of {@link #log}, or 0 if it has changed since it was measured. */
@@ -96,9 +96,9 @@ public final class GroupLog {
     this(EMPTY, new SparseIndex());
   }
 
-  private GroupLog(RecoveredLog log, SparseIndex anchors) {
+  private GroupLog(RecoveredLog log, SparseIndex sparseIndex) {
     this.log = log;
-    this.anchors = anchors;
+    this.sparseIndex = sparseIndex;
   }
 
   /** Reads the body of a {@code RecordType.STATE} record. */
@@ -109,7 +109,7 @@ public final class GroupLog {
     GroupLog read = new GroupLog(log, SparseIndex.read(body));
     read.addedEntries = addedEntries;
     read.addedBytes = addedBytes;
-    if (read.anchors.totalBytes() == 0) {
+    if (read.sparseIndex.totalBytes() == 0) {
       read.estimateRuns();
     }
     return read;
@@ -118,16 +118,16 @@ public final class GroupLog {
   /** Estimates the sizes that an older release has not stored. */
   private void estimateRuns() {
     long average = addedBytes / Math.max(1, addedEntries);
-    for (int i = 0; i < anchors.size(); i++) {
+    for (int i = 0; i < sparseIndex.size(); i++) {
       // Only the last block of a run can end far behind its anchor.
-      anchors.addRunBytes(
+      sparseIndex.addRunBytes(
           i, Math.min(entriesOfRun(i) * average, 3L * OLD_DISTANCE_BYTES + average));
     }
   }
 
   /** Returns the body of a {@code RecordType.STATE} record. */
   ByteBuffer state() {
-    SparseIndex places = copy != null && copiedThrough == log.lastIndex() ? copy : anchors;
+    SparseIndex places = copy != null && copiedThrough == log.lastIndex() ? copy : sparseIndex;
     ByteBuffer body = ByteBuffer.allocate(StateFormat.size(log) + 16 + places.bytes());
     StateFormat.write(log, body);
     body.putLong(addedEntries).putLong(addedBytes);
@@ -140,7 +140,7 @@ public final class GroupLog {
     if (outlineBytes == 0) {
       outlineBytes = StateFormat.size(log);
     }
-    return outlineBytes + 16L + anchors.bytes();
+    return outlineBytes + 16L + sparseIndex.bytes();
   }
 
   RecoveredLog log() {
@@ -153,7 +153,7 @@ public final class GroupLog {
    * @param after log after the write
    * @param blocks places of the new entries
    */
-  void apply(LogWrite write, RecoveredLog after, List<Block> blocks, ScatterLimit spread) {
+  void apply(LogWrite write, RecoveredLog after, List<Block> blocks, ScatterLimit scatterLimit) {
     if (write.base() != null || write.truncateFrom() > 0) {
       removeEntries(LogOutline.after(
           log, new LogWrite(write.group(), null, write.base(), write.truncateFrom(), List.of())));
@@ -170,7 +170,7 @@ public final class GroupLog {
       addedEntries += block.entries();
       addedBytes += block.bytes();
     }
-    anchors.add(blocks, anchorNeeded, spread);
+    sparseIndex.add(blocks, anchorNeeded, scatterLimit);
     anchorNeeded &= blocks.isEmpty();
   }
 
@@ -181,8 +181,8 @@ public final class GroupLog {
       cuts++;
       anchorNeeded = true;
     }
-    anchors.removeFrom(isEmpty ? 0 : kept.lastIndex() + 1);
-    anchors.removeBefore(base + 1);
+    sparseIndex.removeFrom(isEmpty ? 0 : kept.lastIndex() + 1);
+    sparseIndex.removeBefore(base + 1);
     // The copy stays unfinished, so that only a batch of the cleaner changes over to it.
     copiedThrough = Math.min(copiedThrough, kept.lastIndex() - 1);
     if (isEmpty || copiedThrough <= base) {
@@ -195,17 +195,17 @@ public final class GroupLog {
 
   /** Returns where to read entries. The log must contain them. */
   Run run(long from, long through) {
-    int anchor = anchors.floor(from);
+    int anchor = sparseIndex.floor(from);
     long last = Math.min(through, lastOfRun(anchor));
-    return new Run(anchors.position(anchor), last, anchors.runBytes(anchor), this, cuts);
+    return new Run(sparseIndex.position(anchor), last, sparseIndex.runBytes(anchor), this, cuts);
   }
 
   private long lastOfRun(int anchor) {
-    return anchor + 1 < anchors.size() ? anchors.index(anchor + 1) - 1 : log.lastIndex();
+    return anchor + 1 < sparseIndex.size() ? sparseIndex.index(anchor + 1) - 1 : log.lastIndex();
   }
 
   private long entriesOfRun(int anchor) {
-    return lastOfRun(anchor) - anchors.index(anchor) + 1;
+    return lastOfRun(anchor) - sparseIndex.index(anchor) + 1;
   }
 
   /** Returns whether the log still has the entries after a run, from this index on. */
@@ -217,18 +217,21 @@ public final class GroupLog {
 
   /** Returns the first segment that contains entries of this log, or this one if there are none. */
   long firstSegment(long otherwise) {
-    return anchors.isEmpty() ? otherwise : Position.segment(anchors.position(0));
+    return sparseIndex.isEmpty() ? otherwise : Position.segment(sparseIndex.position(0));
   }
 
   /** Returns whether the log has entries in this segment or a later one. */
   boolean reaches(long segment) {
-    return !anchors.isEmpty() && Position.segment(anchors.position(anchors.size() - 1)) >= segment;
+    return !sparseIndex.isEmpty()
+        && Position.segment(sparseIndex.position(sparseIndex.size() - 1)) >= segment;
   }
 
   /** Returns about how many bytes a copy of the entries needs. The log must have entries. */
   long liveBytes() {
-    long removed = log.base().lastIncluded().index() + 1 - anchors.index(0);
-    return FRAME_BYTES + anchors.totalBytes() - anchors.runBytes(0) * removed / entriesOfRun(0);
+    long removed = log.base().lastIncluded().index() + 1 - sparseIndex.index(0);
+    return FRAME_BYTES
+        + sparseIndex.totalBytes()
+        - sparseIndex.runBytes(0) * removed / entriesOfRun(0);
   }
 
   /**
@@ -239,13 +242,13 @@ public final class GroupLog {
   Stretch nextToCopy(long budget, long pieceBytes) {
     long from = firstUncopied();
     // Each piece is followed by all anchors and control entries, which must not be most of it.
-    long limit = Math.max(budget, Math.max(4L * anchors.bytes(), StateFormat.size(log)));
+    long limit = Math.max(budget, Math.max(4L * sparseIndex.bytes(), StateFormat.size(log)));
     long leastCost = Math.max(limit, pieceBytes) / MAX_RUNS_IN_PIECE;
     long cost = 0;
     long through = from - 1;
     while (through < log.lastIndex() && cost < limit) {
-      int anchor = anchors.floor(through + 1);
-      double entryBytes = Math.max(1.0, anchors.runBytes(anchor)) / entriesOfRun(anchor);
+      int anchor = sparseIndex.floor(through + 1);
+      double entryBytes = Math.max(1.0, sparseIndex.runBytes(anchor)) / entriesOfRun(anchor);
       long wanted = (long) Math.ceil(Math.max(limit - cost, MIN_PART_BYTES) / entryBytes);
       long entries = Math.min(wanted, lastOfRun(anchor) - through);
       cost += Math.max((long) Math.ceil(entries * entryBytes), leastCost);
@@ -269,15 +272,15 @@ public final class GroupLog {
   /** Returns about the cost of the stretches that the copy lacks; see {@link #nextToCopy}. */
   long copyCost(long pieceBytes) {
     long cost = FRAME_BYTES;
-    int first = copy == null ? 0 : anchors.floor(copiedThrough + 1);
-    for (int anchor = first; anchor < anchors.size(); anchor++) {
-      cost += Math.max(anchors.runBytes(anchor), pieceBytes / MAX_RUNS_IN_PIECE);
+    int first = copy == null ? 0 : sparseIndex.floor(copiedThrough + 1);
+    for (int anchor = first; anchor < sparseIndex.size(); anchor++) {
+      cost += Math.max(sparseIndex.runBytes(anchor), pieceBytes / MAX_RUNS_IN_PIECE);
     }
     return cost;
   }
 
   int positions() {
-    return anchors.size();
+    return sparseIndex.size();
   }
 
   /**
@@ -292,9 +295,9 @@ public final class GroupLog {
     long bestGain = 0;
     long bytes = 0;
     long worth = 0;
-    for (int runs = 1; runs <= anchors.size(); runs++) {
-      bytes += anchors.runBytes(anchors.size() - runs);
-      worth += anchors.isDense(anchors.size() - runs) ? 0 : worthBytes;
+    for (int runs = 1; runs <= sparseIndex.size(); runs++) {
+      bytes += sparseIndex.runBytes(sparseIndex.size() - runs);
+      worth += sparseIndex.isDense(sparseIndex.size() - runs) ? 0 : worthBytes;
       if (worth - bytes > bestGain) {
         bestGain = worth - bytes;
         best = new Tail(runs, bytes);
@@ -306,9 +309,10 @@ public final class GroupLog {
 
   /** Begins a copy that leaves the entries before the tail where they are. */
   void beginCopy(Tail tail) {
-    int kept = anchors.size() - tail.runs();
-    copy = anchors.first(kept);
-    copiedThrough = Math.max(anchors.index(kept) - 1, log.base().lastIncluded().index());
+    int kept = sparseIndex.size() - tail.runs();
+    copy = sparseIndex.first(kept);
+    copiedThrough =
+        Math.max(sparseIndex.index(kept) - 1, log.base().lastIncluded().index());
   }
 
   /** Returns whether a copy has begun, and has been neither completed nor overtaken by the base. */
@@ -330,7 +334,7 @@ public final class GroupLog {
   void onCopyDurable() {
     anchorNeeded = true;
     if (copy != null && copiedThrough == log.lastIndex()) {
-      anchors = copy;
+      sparseIndex = copy;
       copy = null;
     }
   }
@@ -341,7 +345,7 @@ public final class GroupLog {
 
   /** Adds the segments that contain the entries or their copy to a set. */
   void addSegmentsTo(Set<Long> segments) {
-    anchors.addSegmentsTo(segments);
+    sparseIndex.addSegmentsTo(segments);
     if (copy != null) {
       copy.addSegmentsTo(segments);
     }
@@ -349,9 +353,9 @@ public final class GroupLog {
 
   /** Returns the index of an entry in this segment, or 0 if the log has none there. */
   long indexIn(long segment) {
-    for (int i = 0; i < anchors.size(); i++) {
-      if (Position.segment(anchors.position(i)) == segment) {
-        return Math.max(anchors.index(i), log.base().lastIncluded().index() + 1);
+    for (int i = 0; i < sparseIndex.size(); i++) {
+      if (Position.segment(sparseIndex.position(i)) == segment) {
+        return Math.max(sparseIndex.index(i), log.base().lastIncluded().index() + 1);
       }
     }
     return 0;

@@ -69,10 +69,10 @@ final class SparseIndex {
   }
 
   /** Notes blocks that follow all others. They get anchors where a run ends. */
-  void add(List<Block> blocks, boolean firstNeedsAnchor, ScatterLimit spread) {
+  void add(List<Block> blocks, boolean firstNeedsAnchor, ScatterLimit scatterLimit) {
     boolean isNeeded = firstNeedsAnchor;
     for (Block block : blocks) {
-      if (isNeeded || endsRun(block.position(), spread)) {
+      if (isNeeded || endsRun(block.position(), scatterLimit)) {
         add(block.firstIndex(), block.position());
         isNeeded = false;
       }
@@ -80,10 +80,10 @@ final class SparseIndex {
     }
   }
 
-  private boolean endsRun(long position, ScatterLimit spread) {
+  private boolean endsRun(long position, ScatterLimit scatterLimit) {
     return Position.segment(positions[size - 1]) != Position.segment(position)
         || runBytes[size - 1] >= FULL_RUN_BYTES
-        || spread.endsRun(position - positions[size - 1], runBytes[size - 1]);
+        || scatterLimit.endsRun(position - positions[size - 1], runBytes[size - 1]);
   }
 
   /** Returns whether a run is not small, and takes a quarter of the file up to the next anchor. */
@@ -133,14 +133,14 @@ final class SparseIndex {
   }
 
   static SparseIndex read(ByteBuffer source) {
-    SparseIndex anchors = new SparseIndex();
+    SparseIndex sparseIndex = new SparseIndex();
     for (int left = source.getInt(); left > 0; left--) {
-      anchors.add(source.getLong(), source.getLong());
+      sparseIndex.add(source.getLong(), source.getLong());
     }
-    for (int i = 0; i < anchors.size && source.hasRemaining(); i++) {
-      anchors.addRunBytes(i, source.getInt());
+    for (int i = 0; i < sparseIndex.size && source.hasRemaining(); i++) {
+      sparseIndex.addRunBytes(i, source.getInt());
     }
-    return anchors;
+    return sparseIndex;
   }
 
   /** Returns a copy of the first anchors. */
