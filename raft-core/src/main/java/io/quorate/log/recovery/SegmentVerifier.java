@@ -66,11 +66,11 @@ public final class SegmentVerifier {
   }
 
   /** Ends the thread, or waits for this time. */
-  public void stop(Duration patience) throws InterruptedException {
+  public void stop(Duration timeout) throws InterruptedException {
     stopping.countDown();
     // A listener may close the log.
     if (Thread.currentThread() != thread) {
-      thread.join(Math.max(1, patience.toMillis()));
+      thread.join(Math.max(1, timeout.toMillis()));
     }
   }
 
