@@ -63,7 +63,7 @@ public sealed interface StateCheck {
   /**
    * The last conclusion about the state of a server.
    *
-   * @param digest digest of that server on which the conclusion rests. Without blame, a majority
+   * @param digest digest of that server on which the conclusion rests. Without a mark, a majority
    *     agrees with it.
    * @hidden
    */
@@ -93,7 +93,7 @@ public sealed interface StateCheck {
    *
    * @param lastIndex index of the last entry in the log of the leader
    * @param asks whether the leader needs a report, because the two states differ
-   * @param named whether an operator wants the follower to lead although it is blamed
+   * @param named whether an operator wants the follower to lead although it is marked as diverged
    * @hidden
    */
   @Internal
