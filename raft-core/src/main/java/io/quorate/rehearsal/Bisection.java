@@ -26,23 +26,23 @@ final class Bisection {
    *
    * @param good index at which the probe is expected to find nothing
    */
-  static @Nullable String find(ReleasePair stage, long good, long last, Probe probe)
+  static @Nullable String find(ReleasePair releasePair, long good, long last, Probe probe)
       throws IOException {
-    long start = stage.history.start().index();
+    long start = releasePair.history.start().index();
     long low = Math.max(good, start);
     long high = last;
     boolean hasWidened = false;
     while (true) {
-      stage.rewind();
+      releasePair.rewind();
       long step = Math.max(1, (high - low + PROBES_IN_A_PASS - 1) / PROBES_IN_A_PASS);
       long before = start - 1;
       long at = low;
-      stage.advance(at);
+      releasePair.advance(at);
       String fault = probe.fault();
       while (fault == null && at < high) {
         before = at;
         at = Math.min(high, at + step);
-        stage.advance(at);
+        releasePair.advance(at);
         fault = probe.fault();
       }
       // A fault that comes and goes could otherwise move the range for ever.

@@ -30,7 +30,7 @@ final class NewCommandCheck {
   /** Each command that stops the old release costs a replay, and perhaps the whole patience. */
   private static final int MAX_RESTARTS = 5;
 
-  private final ReleasePair stage;
+  private final ReleasePair releasePair;
   private final Replay replay;
   private final Results results;
   private Place place;
@@ -39,11 +39,11 @@ final class NewCommandCheck {
   /** Whether the states differ already, as they may if a command changes one before it fails. */
   private boolean haveDiverged;
 
-  NewCommandCheck(ReleasePair stage, Replay replay, Results results) {
-    this.stage = stage;
+  NewCommandCheck(ReleasePair releasePair, Replay replay, Results results) {
+    this.releasePair = releasePair;
     this.replay = replay;
     this.results = results;
-    this.place = stage.place();
+    this.place = releasePair.place();
   }
 
   /** Returns the given samples, and those that the new release has made up. */
@@ -66,11 +66,11 @@ final class NewCommandCheck {
     }
     // A disagreement has left the releases with different states.
     if (results.problems().stream()
-        .noneMatch(known -> known.index() > stage.place().index())) {
+        .noneMatch(known -> known.index() > releasePair.place().index())) {
       retryFailed();
     }
-    int latest = stage.next.version();
-    if (latest > stage.old.version() && samples.isEmpty() && untested.isEmpty()) {
+    int latest = releasePair.next.version();
+    if (latest > releasePair.old.version() && samples.isEmpty() && untested.isEmpty()) {
       results.note("No sample of a new command was given, so the check of entry.version() for new"
           + " commands was not tested.");
     }
@@ -98,9 +98,9 @@ final class NewCommandCheck {
 
   /** Returns the variants that only the new release has, without those that they contain. */
   private List<Variant> newVariants() throws IOException {
-    Set<String> known = stage.old.variants().stream().map(Variant::name).collect(toSet());
+    Set<String> known = releasePair.old.variants().stream().map(Variant::name).collect(toSet());
     List<Variant> added = new ArrayList<>();
-    for (Variant variant : stage.next.variants()) {
+    for (Variant variant : releasePair.next.variants()) {
       if (!known.contains(variant.name())
           && added.stream().noneMatch(outer -> variant.name().startsWith(outer.name() + "."))) {
         added.add(variant);
@@ -111,8 +111,8 @@ final class NewCommandCheck {
 
   private boolean isRefusedByBoth(Sample sample) throws IOException {
     // A timer that the last command has set may be due, and is no effect of the sample.
-    stage.play(List.of(LoggedCommand.timeOnly(place, stage.time())), new boolean[1]);
-    long digest = stage.next.digest(Slot.MAIN);
+    releasePair.play(List.of(LoggedCommand.timeOnly(place, releasePair.time())), new boolean[1]);
+    long digest = releasePair.next.digest(Slot.MAIN);
     ReleasePair.Played played = play(sample);
     Outcome old = played.old().get(0);
     Outcome next = played.next().get(0);
@@ -145,7 +145,7 @@ final class NewCommandCheck {
                   sample,
                   "the releases have the same result but different states after this sample, because"
                       + " the check of entry.version() is missing.")
-              .and(new SnapshotComparison(stage, () -> place).firstDifference())
+              .and(new SnapshotComparison(releasePair, () -> place).firstDifference())
               .and(
                   "Let apply() treat the command as the old release does until the version has risen."));
     } else if (states == Likeness.UNKNOWN) {
@@ -159,16 +159,16 @@ final class NewCommandCheck {
     if (replay.canCompare(old.digest(), next.digest())) {
       return old.digest() == next.digest() ? Likeness.SAME : Likeness.DIFFERENT;
     }
-    return new SnapshotComparison(stage, () -> place).compare();
+    return new SnapshotComparison(releasePair, () -> place).compare();
   }
 
   private ReleasePair.Played play(Sample sample) throws IOException {
-    return stage.play(List.of(append(sample.command())), new boolean[] {true});
+    return releasePair.play(List.of(append(sample.command())), new boolean[] {true});
   }
 
   private LoggedCommand append(Bytes command) {
     place = new Place(place.index() + 1, Math.max(1, place.term()), place.version());
-    return new LoggedCommand(place, stage.time(), command);
+    return new LoggedCommand(place, releasePair.time(), command);
   }
 
   private void add(Sample sample, String reason) throws IOException {
@@ -179,12 +179,12 @@ final class NewCommandCheck {
     String origin = sample.novelty().isEmpty()
         ? ""
         : Printable.line(sample.novelty()) + " is new, so the rehearsal has made up a sample, and ";
-    return stage.problem(RehearsalProblem.NEW_COMMAND, 0, origin + reason);
+    return releasePair.problem(RehearsalProblem.NEW_COMMAND, 0, origin + reason);
   }
 
   /** Tries the newest commands that have failed in the cluster, and so were not replayed. */
   private void retryFailed() throws IOException {
-    List<Long> failed = stage.history.failedIndexes();
+    List<Long> failed = releasePair.history.failedIndexes();
     int tried = 0;
     while (tried < Math.min(MAX_FAILED, failed.size())
         && restarts < MAX_RESTARTS
@@ -199,15 +199,15 @@ final class NewCommandCheck {
 
   /** Returns whether the releases treat a command in the same way, and can continue. */
   private boolean agreeOn(long index) throws IOException {
-    for (LoggedCommand command : stage.history.commandsIn(index, index)) {
-      ReleasePair.Played played = stage.playUnlessOldStops(append(command.bytes()));
+    for (LoggedCommand command : releasePair.history.commandsIn(index, index)) {
+      ReleasePair.Played played = releasePair.playUnlessOldStops(append(command.bytes()));
       if (played == null) {
         // An operator has skipped it, and the new release may be the repair.
         results.note("Entry " + index + " was not compared, because its command has failed in the"
             + " cluster, and stops the old release if it is sent again.");
         restarts++;
-        stage.reviveOld();
-        place = stage.place();
+        releasePair.reviveOld();
+        place = releasePair.place();
         haveDiverged = false;
         return true;
       }
@@ -224,7 +224,7 @@ final class NewCommandCheck {
             command.time(),
             "this command has failed in the cluster, and the releases disagree if it is sent"
                 + " again. Keep the old behaviour until entry.version() has risen.",
-            stage.evidence(0, stage.old, stage.next, Slot.MAIN)));
+            releasePair.evidence(0, releasePair.old, releasePair.next, Slot.MAIN)));
         return false;
       }
     }

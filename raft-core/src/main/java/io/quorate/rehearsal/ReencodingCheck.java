@@ -20,14 +20,14 @@ final class ReencodingCheck {
       + " nothing new, for example by omitting an unused field. With the starter's JSON, annotate a"
       + " new field with @OmitIfUnused. With typed commands, annotate it with @Since.";
 
-  private final ReleasePair stage;
+  private final ReleasePair releasePair;
   private final Results results;
   private boolean isOver;
 
-  ReencodingCheck(ReleasePair stage, Results results) {
-    this.stage = stage;
+  ReencodingCheck(ReleasePair releasePair, Results results) {
+    this.releasePair = releasePair;
     this.results = results;
-    this.isOver = stage.isTwice;
+    this.isOver = releasePair.isTwice;
   }
 
   /** Tests the batch that the stage has just played. Only the first problem is added. */
@@ -35,18 +35,20 @@ final class ReencodingCheck {
     if (isOver) {
       return;
     }
-    List<Recoded> changed = stage.next.recode();
-    List<RunningRelease.Read> readings = changed.isEmpty() ? List.of() : stage.old.read(changed);
+    List<Recoded> changed = releasePair.next.recode();
+    List<RunningRelease.Read> readings =
+        changed.isEmpty() ? List.of() : releasePair.old.read(changed);
     for (int i = 0; i < readings.size() && !isOver; i++) {
       int position = changed.get(i).position();
       String reason = fault(readings.get(i), batch.get(position));
       if (reason != null) {
         Evidence evidence = new Evidence(
-            Printable.of(stage.next.describe(Slot.MAIN, position).command()),
+            Printable.of(releasePair.next.describe(Slot.MAIN, position).command()),
             Printable.of(batch.get(position).bytes().toUtf8()),
             Printable.of(changed.get(i).bytes().toUtf8()));
-        results.add(
-            stage.problem(RehearsalProblem.ENCODING, position, reason, evidence).and(ADVICE));
+        results.add(releasePair
+            .problem(RehearsalProblem.ENCODING, position, reason, evidence)
+            .and(ADVICE));
         isOver = true;
       }
     }

@@ -32,7 +32,7 @@ import java.util.stream.LongStream;
  * command often has no effect. The old release takes no part in that: the new one may repair a
  * version that has never risen.
  */
-record RehearsalRun(ReleasePair stage, Results results, Plan plan) {
+record RehearsalRun(ReleasePair releasePair, Results results, Plan plan) {
   /**
    * The wishes of the caller.
    *
@@ -49,7 +49,7 @@ record RehearsalRun(ReleasePair stage, Results results, Plan plan) {
 
   void run() throws IOException {
     try {
-      if (stage.history.start().version() > weakest().version()) {
+      if (releasePair.history.start().version() > weakest().version()) {
         addVersionProblem();
         return;
       }
@@ -57,35 +57,38 @@ record RehearsalRun(ReleasePair stage, Results results, Plan plan) {
         return;
       }
       List<Bytes> samples = compare();
-      if (results.problems().isEmpty() && stage.next.version() > stage.history.version()) {
-        new VersionRaiseCheck(stage, samples).run(results);
+      if (results.problems().isEmpty()
+          && releasePair.next.version() > releasePair.history.version()) {
+        new VersionRaiseCheck(releasePair, samples).run(results);
       } else {
-        for (RunningRelease release : stage.both()) {
+        for (RunningRelease release : releasePair.both()) {
           ReleasePair.discardAll(release);
         }
       }
     } catch (ReleasePair.NotRestored e) {
-      results.add(stage.problem(RehearsalProblem.SNAPSHOT, e.getMessage() + "."));
+      results.add(releasePair.problem(RehearsalProblem.SNAPSHOT, e.getMessage() + "."));
     } catch (ReleaseFailure e) {
-      RehearsalProblem failure = stage.problem(e);
+      RehearsalProblem failure = releasePair.problem(e);
       results.add(failure);
       compareBefore(failure.index());
     }
   }
 
   private RunningRelease weakest() {
-    return stage.next.version() < stage.old.version() ? stage.next : stage.old;
+    return releasePair.next.version() < releasePair.old.version()
+        ? releasePair.next
+        : releasePair.old;
   }
 
   private long end() {
-    return stage.history.lastIndexOf(weakest().version());
+    return releasePair.history.lastIndexOf(weakest().version());
   }
 
   /** Returns indexes at equal distances from the start, the last one, and a stored snapshot's. */
   private long[] checkpointsUpTo(long last) {
-    long start = stage.history.start().index();
+    long start = releasePair.history.start().index();
     long interval = Math.max(1, (last - start + plan.checkpoints() - 1) / plan.checkpoints());
-    StateFile stored = stage.history.newestState();
+    StateFile stored = releasePair.history.newestState();
     return LongStream.concat(
             LongStream.iterate(start, index -> index < last, index -> index + interval),
             LongStream.of(
@@ -98,21 +101,21 @@ record RehearsalRun(ReleasePair stage, Results results, Plan plan) {
   /** Returns the samples of new commands that it has tried. */
   private List<Bytes> compare() throws IOException {
     List<Bytes> samples = List.of();
-    Replay replay = new Replay(stage, results, plan.comparesDigests());
+    Replay replay = new Replay(releasePair, results, plan.comparesDigests());
     RehearsalProblem difference =
         replay.run(checkpointsUpTo(end()), plan.checkpointTime(), plan.progress());
     if (difference == null && replay.hasOnlyFailures()) {
-      difference = stage.problem(
+      difference = releasePair.problem(
           RehearsalProblem.FAILURE,
           "both releases fail on every command. Check the group, the state machine and the codec.");
     }
     replay.noteGaps(difference == null);
-    if (difference == null && stage.history.version() > weakest().version()) {
-      stage.read(end() + 1);
+    if (difference == null && releasePair.history.version() > weakest().version()) {
+      releasePair.read(end() + 1);
       addVersionProblem();
     } else if (difference == null) {
       requireCommands();
-      samples = new NewCommandCheck(stage, replay, results).run(plan.samples());
+      samples = new NewCommandCheck(releasePair, replay, results).run(plan.samples());
     }
     replay.addProblems(difference);
     return samples;
@@ -123,7 +126,7 @@ record RehearsalRun(ReleasePair stage, Results results, Plan plan) {
       return;
     }
     if (plan.needsCommands()) {
-      results.add(stage.problem(
+      results.add(releasePair.problem(
           RehearsalProblem.NO_COMMANDS,
           "no command follows this first state, so none was compared. The log ends with it, or"
               + " before it if the copy has a newer snapshot than its log. Copy the directory"
@@ -138,11 +141,11 @@ record RehearsalRun(ReleasePair stage, Results results, Plan plan) {
    * batch, so new JVMs apply them again.
    */
   private void compareBefore(long failed) throws IOException {
-    long compared = Math.max(results.lastIndex(), stage.history.start().index());
+    long compared = Math.max(results.lastIndex(), releasePair.history.start().index());
     if (failed - 1 <= compared || failed > end()) {
       return;
     }
-    ReleasePair again = stage.restart();
+    ReleasePair again = releasePair.restart();
     try {
       Replay replay = new Replay(again, results, plan.comparesDigests());
       replay.addProblems(replay.run(checkpointsUpTo(failed - 1), Duration.ZERO, fraction -> {}));
@@ -156,19 +159,19 @@ record RehearsalRun(ReleasePair stage, Results results, Plan plan) {
    * release can still answer.
    */
   private boolean survivesNewestSnapshot() throws IOException {
-    StateFile newest = stage.history.newestState();
-    if (newest == null || newest.place().version() > stage.next.version()) {
+    StateFile newest = releasePair.history.newestState();
+    if (newest == null || newest.place().version() > releasePair.next.version()) {
       return true;
     }
     try {
-      String failure = stage.next.restore(Slot.SCRATCH, newest);
+      String failure = releasePair.next.restore(Slot.SCRATCH, newest);
       if (failure != null) {
         addAt(
             newest,
             RehearsalProblem.SNAPSHOT,
-            stage.next + " cannot restore the newest stored snapshot: " + failure + ".");
+            releasePair.next + " cannot restore the newest stored snapshot: " + failure + ".");
       }
-      stage.next.discard(Slot.SCRATCH);
+      releasePair.next.discard(Slot.SCRATCH);
       return true;
     } catch (ReleaseFailure e) {
       addAt(newest, RehearsalProblem.FAILURE, String.valueOf(e.getMessage()));
@@ -178,16 +181,18 @@ record RehearsalRun(ReleasePair stage, Results results, Plan plan) {
 
   private void addAt(StateFile newest, String kind, String reason) {
     results.add(new RehearsalProblem(
-        kind, newest.place(), stage.history.newestTime(), reason, Evidence.NONE));
+        kind, newest.place(), releasePair.history.newestTime(), reason, Evidence.NONE));
   }
 
   private void addVersionProblem() throws IOException {
     RunningRelease release = weakest();
-    results.add(stage.problem(
+    results.add(releasePair.problem(
         RehearsalProblem.VERSION,
-        "the data has version " + stage.place().version() + " of the commands, but " + release
+        "the data has version " + releasePair.place().version() + " of the commands, but " + release
             + " supports only version " + release.version()
-            + (release.equals(stage.old) && !stage.isTwice ? ", so the way back is closed" : "")
+            + (release.equals(releasePair.old) && !releasePair.isTwice
+                ? ", so the way back is closed"
+                : "")
             + ". Nothing was compared from here on."));
   }
 }

@@ -25,7 +25,7 @@ final class Replay {
   private static final String ACCEPTANCE = "To change it on purpose, raise digestVersion in"
       + " RaftConfig, and rehearse with acceptNewDigest() or --accept-new-digest.";
 
-  private final ReleasePair stage;
+  private final ReleasePair releasePair;
   private final Results results;
   private final boolean comparesDigests;
   private final SnapshotComparison snapshots;
@@ -49,13 +49,13 @@ final class Replay {
   private long failedInBoth;
   private long opaqueResults;
 
-  Replay(ReleasePair stage, Results results, boolean comparesDigests) {
-    this.stage = stage;
+  Replay(ReleasePair releasePair, Results results, boolean comparesDigests) {
+    this.releasePair = releasePair;
     this.results = results;
     this.comparesDigests = comparesDigests;
-    this.snapshots = new SnapshotComparison(stage, stage::place);
-    this.twins = RestoredTwin.all(stage);
-    this.encodings = new ReencodingCheck(stage, results);
+    this.snapshots = new SnapshotComparison(releasePair, releasePair::place);
+    this.twins = RestoredTwin.all(releasePair);
+    this.encodings = new ReencodingCheck(releasePair, results);
   }
 
   /**
@@ -69,22 +69,22 @@ final class Replay {
       throws IOException {
     long start = checkpoints[0];
     long end = checkpoints[checkpoints.length - 1];
-    stage.rewind();
-    stage.advance(start);
+    releasePair.rewind();
+    releasePair.advance(start);
     equalIndex = start;
     CheckpointPace further = new CheckpointPace(start, end, budget);
     RehearsalProblem difference = null;
     for (int i = 0; i < checkpoints.length && difference == null; i++) {
       long due = checkpoints[i];
-      while (difference == null && stage.place().index() < due) {
-        long index = stage.place().index();
+      while (difference == null && releasePair.place().index() < due) {
+        long index = releasePair.place().index();
         long stop = withoutSnapshots.isEmpty() ? Math.min(due, further.nextAfter(index)) : due;
-        difference = compare(stage.read(Math.min(stop, index + pace.batchSize())));
+        difference = compare(releasePair.read(Math.min(stop, index + pace.batchSize())));
         if (difference == null) {
-          results.onCompared(stage.place().index(), commands);
-          progress.accept((double) (stage.place().index() - start) / (end - start));
+          results.onCompared(releasePair.place().index(), commands);
+          progress.accept((double) (releasePair.place().index() - start) / (end - start));
         }
-        if (difference == null && stage.place().index() == stop && stop < due) {
+        if (difference == null && releasePair.place().index() == stop && stop < due) {
           long begin = System.nanoTime();
           difference = furtherCheckpoint();
           further.onMeasured(System.nanoTime() - begin);
@@ -94,7 +94,7 @@ final class Replay {
     }
     return difference == null
         ? null
-        : TimerDivergenceCheck.explain(stage, difference, this::compareStates);
+        : TimerDivergenceCheck.explain(releasePair, difference, this::compareStates);
   }
 
   boolean hasOnlyFailures() {
@@ -118,7 +118,7 @@ final class Replay {
 
   private @Nullable RehearsalProblem compare(List<LoggedCommand> batch) throws IOException {
     boolean[] digests = pace.choose(batch.size());
-    ReleasePair.Played played = stage.play(batch, digests);
+    ReleasePair.Played played = releasePair.play(batch, digests);
     pace.onMeasured(played.digestNanos());
     for (RestoredTwin twin : twins) {
       twin.follow(played);
@@ -131,30 +131,31 @@ final class Replay {
       commands += batch.get(i).reachesApply() ? 1 : 0;
       results.onCompared(index, commands);
       if (!old.agreesWith(next)) {
-        RehearsalProblem problem = stage
+        RehearsalProblem problem = releasePair
             .problem(RehearsalProblem.RESULT, i, "the results differ.")
-            .and(advice() + codecAdvice(stage.next, old, next));
+            .and(advice() + codecAdvice(releasePair.next, old, next));
         // The result may only show what an earlier entry has done to the state.
         return equalIndex == index - 1 ? problem : firstDifferentState(index - 1, problem);
       }
       if (old.hasFailed() && !batch.get(i).reachesApply()) {
-        return stage.problem(RehearsalProblem.FAILURE, i, "a timer stops every server here.");
+        return releasePair.problem(RehearsalProblem.FAILURE, i, "a timer stops every server here.");
       }
-      if (old.hasFailed() && index <= stage.history.appliedIndex()) {
-        return stage.problem(
+      if (old.hasFailed() && index <= releasePair.history.appliedIndex()) {
+        return releasePair.problem(
             RehearsalProblem.FAILURE,
             i,
             "both releases fail on a command that the cluster has applied. Check the group, the"
                 + " state machine, the codec and the class path.");
       }
       if (old.kind() == Outcome.Kind.BROKEN) {
-        return stage.problem(RehearsalProblem.FAILURE, i, "this command stops every server.");
+        return releasePair.problem(RehearsalProblem.FAILURE, i, "this command stops every server.");
       }
       failedInBoth += old.hasFailed() ? 1 : 0;
       opaqueResults += next.kind() == Outcome.Kind.OPAQUE ? 1 : 0;
       if (digests[i] && canCompare(old.digest(), next.digest())) {
         if (old.digest() != next.digest()) {
-          return firstDifferentState(index, stage.problem(RehearsalProblem.STATE, i, unrepeated()));
+          return firstDifferentState(
+              index, releasePair.problem(RehearsalProblem.STATE, i, unrepeated()));
         }
         onEqualStates(index);
         hadEqualDigests = true;
@@ -172,17 +173,17 @@ final class Replay {
   /** A digest can be 0 by chance, so 0 means "none" only until a release has had another one. */
   boolean canCompare(long old, long next) {
     if (old != StateMachine.NO_DIGEST) {
-      withDigests.add(stage.old);
+      withDigests.add(releasePair.old);
     }
     if (next != StateMachine.NO_DIGEST) {
-      withDigests.add(stage.next);
+      withDigests.add(releasePair.next);
     }
     return usesDigests();
   }
 
   private Likeness compareStates() throws IOException {
-    long old = stage.old.digest(Slot.MAIN);
-    long next = stage.next.digest(Slot.MAIN);
+    long old = releasePair.old.digest(Slot.MAIN);
+    long next = releasePair.next.digest(Slot.MAIN);
     if (canCompare(old, next)) {
       return old == next ? Likeness.SAME : Likeness.DIFFERENT;
     }
@@ -196,10 +197,10 @@ final class Replay {
   /** Returns the first difference if the states differ at this checkpoint. */
   private @Nullable RehearsalProblem differenceAtCheckpoint() throws IOException {
     results.onCheckpoint();
-    long index = stage.place().index();
+    long index = releasePair.place().index();
     Likeness likeness = compareStates();
     if (likeness == Likeness.DIFFERENT) {
-      return firstDifferentState(index, stage.problem(RehearsalProblem.STATE, unrepeated()));
+      return firstDifferentState(index, releasePair.problem(RehearsalProblem.STATE, unrepeated()));
     } else if (likeness == Likeness.SAME) {
       onEqualStates(index);
       hadEqualDigests |= usesDigests();
@@ -234,8 +235,8 @@ final class Replay {
   }
 
   private void checkStoredSnapshot() throws IOException {
-    StateFile stored = stage.history.newestState();
-    if (stored == null || stored.place().index() != stage.place().index()) {
+    StateFile stored = releasePair.history.newestState();
+    if (stored == null || stored.place().index() != releasePair.place().index()) {
       return;
     }
     Likeness likeness = snapshots.compareWith(stored);
@@ -243,7 +244,7 @@ final class Replay {
       noteStoredSnapshot(
           "the snapshots of the new release do not show whether the states are equal");
     } else if (likeness == Likeness.DIFFERENT) {
-      results.add(stage
+      results.add(releasePair
           .problem(
               RehearsalProblem.SNAPSHOT,
               "the newest stored snapshot has another state than the replay has here, and the server"
@@ -254,28 +255,28 @@ final class Replay {
   }
 
   private void noteStoredSnapshot(String reason) {
-    results.note("The newest stored snapshot, at index " + stage.history.newestIndex()
+    results.note("The newest stored snapshot, at index " + releasePair.history.newestIndex()
         + ", was not compared with the replay, because " + reason + ".");
   }
 
   /** Returns the first entry up to an index after which the states differ, or else the fallback. */
   private RehearsalProblem firstDifferentState(long last, RehearsalProblem fallback)
       throws IOException {
-    String fault = Bisection.find(stage, equalIndex, last, this::stateFault);
+    String fault = Bisection.find(releasePair, equalIndex, last, this::stateFault);
     if (fault == null) {
       return fallback;
     }
     String path = snapshots.firstDifference();
     // The exception of a restore often names the field or the constant that has come too early.
-    String failure = stage.isTwice ? null : snapshots.rollbackFailure();
+    String failure = releasePair.isTwice ? null : snapshots.rollbackFailure();
     if (failure != null) {
       String cause = "the old release cannot restore the state of the new one after this entry: "
           + failure + ".";
       return (path == null ? stateProblem(cause) : stateProblem(path).and(cause)).and(KEEP);
     }
     Likeness likeness = fault.equals(BY_DIGESTS) ? snapshots.compare() : Likeness.DIFFERENT;
-    if (likeness == Likeness.SAME && !stage.isTwice) {
-      return stage
+    if (likeness == Likeness.SAME && !releasePair.isTwice) {
+      return releasePair
           .problem(
               RehearsalProblem.DIGEST,
               "the releases compute digest() differently, or their snapshots lack the part of the"
@@ -286,7 +287,7 @@ final class Replay {
       return stateProblem(BY_DIGESTS + " The snapshots are equal, so they lack a part of the state,"
           + " or digest() uses something like the hashCode() of an enum.");
     }
-    boolean mayBeDigest = likeness == Likeness.UNKNOWN && !hadEqualDigests && !stage.isTwice;
+    boolean mayBeDigest = likeness == Likeness.UNKNOWN && !hadEqualDigests && !releasePair.isTwice;
     return (path == null ? stateProblem(fault) : stateProblem(path).and(fault))
         .and(advice())
         .and(
@@ -296,7 +297,7 @@ final class Replay {
   }
 
   private RehearsalProblem stateProblem(String cause) throws IOException {
-    return stage.problem(RehearsalProblem.STATE, cause);
+    return releasePair.problem(RehearsalProblem.STATE, cause);
   }
 
   private @Nullable String stateFault() throws IOException {
@@ -312,7 +313,7 @@ final class Replay {
   }
 
   private String advice() {
-    return stage.isTwice
+    return releasePair.isTwice
         ? "The code is not deterministic: look for clocks, random numbers and the order of hash"
             + " tables."
         : KEEP + " If the code is unchanged, it is not deterministic.";
@@ -332,16 +333,16 @@ final class Replay {
       results.note("The digests of the two releases were not compared, because a new digest() was"
           + " accepted. Raise digestVersion with this release.");
     }
-    long newest = stage.history.newestIndex();
-    if (newest > stage.history.lastIndexOf(stage.history.version())) {
+    long newest = releasePair.history.newestIndex();
+    if (newest > releasePair.history.lastIndexOf(releasePair.history.version())) {
       noteStoredSnapshot("it is ahead of the log. Copy the directory again");
-    } else if (newest > 0 && stage.history.newestState() == null) {
+    } else if (newest > 0 && releasePair.history.newestState() == null) {
       noteStoredSnapshot("the replay has no earlier state. Begin with an older backup");
     }
     if (!withoutSnapshots.isEmpty()) {
       results.note("Snapshots were not tested, because " + hasNone(withoutSnapshots) + ".");
     }
-    Set<RunningRelease> withoutDigests = new HashSet<>(stage.both());
+    Set<RunningRelease> withoutDigests = new HashSet<>(releasePair.both());
     withoutDigests.removeAll(withDigests);
     if (!withoutDigests.isEmpty() && isComplete) {
       results.note("Digests were not compared, because " + hasNone(withoutDigests) + ". A"

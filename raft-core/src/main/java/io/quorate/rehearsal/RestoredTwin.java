@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * an early snapshot has lost stays lost until a command shows it.
  */
 final class RestoredTwin {
-  private final ReleasePair stage;
+  private final ReleasePair releasePair;
   private final RunningRelease writer;
   private final RunningRelease reader;
   private final Slot slot;
@@ -32,23 +32,23 @@ final class RestoredTwin {
   private @Nullable RehearsalProblem problem;
   private boolean canNarrow;
 
-  private RestoredTwin(ReleasePair stage, RunningRelease writer, RunningRelease reader) {
-    this.stage = stage;
+  private RestoredTwin(ReleasePair releasePair, RunningRelease writer, RunningRelease reader) {
+    this.releasePair = releasePair;
     this.writer = writer;
     this.reader = reader;
     this.slot = writer.equals(reader) ? Slot.OWN : Slot.FOREIGN;
   }
 
   /** Returns the twins, first those that can only blame their own release. */
-  static List<RestoredTwin> all(ReleasePair stage) {
-    RestoredTwin own = new RestoredTwin(stage, stage.next, stage.next);
-    RestoredTwin forward = new RestoredTwin(stage, stage.old, stage.next);
-    return stage.isTwice
+  static List<RestoredTwin> all(ReleasePair releasePair) {
+    RestoredTwin own = new RestoredTwin(releasePair, releasePair.next, releasePair.next);
+    RestoredTwin forward = new RestoredTwin(releasePair, releasePair.old, releasePair.next);
+    return releasePair.isTwice
         ? List.of(own, forward)
         : List.of(
             own,
-            new RestoredTwin(stage, stage.old, stage.old),
-            new RestoredTwin(stage, stage.next, stage.old),
+            new RestoredTwin(releasePair, releasePair.old, releasePair.old),
+            new RestoredTwin(releasePair, releasePair.next, releasePair.old),
             forward);
   }
 
@@ -62,7 +62,7 @@ final class RestoredTwin {
       return true;
     }
     StateFile state =
-        stage.snapshot(writer, isRunning && slot == Slot.OWN ? slot : Slot.MAIN, "twin");
+        releasePair.snapshot(writer, isRunning && slot == Slot.OWN ? slot : Slot.MAIN, "twin");
     isRunning = false;
     if (state == null) {
       return false;
@@ -70,7 +70,7 @@ final class RestoredTwin {
     String fault = restore(slot, state);
     if (fault == null) {
       isRunning = true;
-      goodIndex = stage.place().index();
+      goodIndex = releasePair.place().index();
       probedIndex = goodIndex;
     } else {
       fail(fault);
@@ -88,19 +88,19 @@ final class RestoredTwin {
     }
     String fault = presentFault();
     if (fault == null) {
-      probedIndex = stage.place().index();
+      probedIndex = releasePair.place().index();
     } else {
       fail(fault);
     }
   }
 
   private @Nullable String presentFault() throws IOException {
-    StateFile state = stage.snapshot(writer, Slot.MAIN, "twin");
+    StateFile state = releasePair.snapshot(writer, Slot.MAIN, "twin");
     return state == null ? null : restore(Slot.SCRATCH, state);
   }
 
   private void fail(String fault) throws IOException {
-    problem = stage.problem(RehearsalProblem.SNAPSHOT, fault);
+    problem = releasePair.problem(RehearsalProblem.SNAPSHOT, fault);
     canNarrow = true;
     isRunning = false;
     reader.discard(slot);
@@ -115,7 +115,8 @@ final class RestoredTwin {
       return null;
     }
     JsonDifference difference = JsonDifference.of(
-        stage.snapshot(reader, Slot.MAIN, "expected"), stage.snapshot(reader, target, "restored"));
+        releasePair.snapshot(reader, Slot.MAIN, "expected"),
+        releasePair.snapshot(reader, target, "restored"));
     return reader + " has another digest after it has restored " + snapshot()
         + (difference == null ? "." : ": " + difference.describe("without the restore", "with it"))
         + " A part of the state is lost, or digest() depends on more than the state."
@@ -127,10 +128,10 @@ final class RestoredTwin {
   }
 
   private String formatAdvice() {
-    if (slot == Slot.OWN || stage.isTwice) {
+    if (slot == Slot.OWN || releasePair.isTwice) {
       return "";
     }
-    return reader.equals(stage.old)
+    return reader.equals(releasePair.old)
         ? " So there is no rollback. Write a new format only when position.version() has risen."
         : " The new release must read the old format too.";
   }
@@ -140,12 +141,12 @@ final class RestoredTwin {
     if (!isRunning) {
       return;
     }
-    List<Outcome> expected = reader.equals(stage.old) ? played.old() : played.next();
+    List<Outcome> expected = reader.equals(releasePair.old) ? played.old() : played.next();
     List<Outcome> actual = reader.apply(slot).all();
     for (int i = 0; i < actual.size() && isRunning; i++) {
       boolean hasSameResult = actual.get(i).agreesWith(expected.get(i));
       if (!hasSameResult || actual.get(i).digest() != expected.get(i).digest()) {
-        problem = stage.problem(
+        problem = releasePair.problem(
             RehearsalProblem.SNAPSHOT,
             i,
             reader + " has another " + (hasSameResult ? "digest" : "result")
@@ -153,7 +154,7 @@ final class RestoredTwin {
                 + ". A part of the state is missing from the snapshot, or is in a static field,"
                 + " or apply() is not deterministic."
                 + (hasSameResult ? "" : Replay.codecAdvice(reader, expected.get(i), actual.get(i))),
-            stage.evidence(i, reader, reader, slot));
+            releasePair.evidence(i, reader, reader, slot));
         isRunning = false;
       }
     }
@@ -168,8 +169,9 @@ final class RestoredTwin {
     if (problem == null || problem.index() >= index) {
       return null;
     }
-    String fault =
-        !canNarrow ? null : Bisection.find(stage, probedIndex, problem.index(), this::presentFault);
-    return fault == null ? problem : stage.problem(RehearsalProblem.SNAPSHOT, fault);
+    String fault = !canNarrow
+        ? null
+        : Bisection.find(releasePair, probedIndex, problem.index(), this::presentFault);
+    return fault == null ? problem : releasePair.problem(RehearsalProblem.SNAPSHOT, fault);
   }
 }

@@ -30,19 +30,19 @@ final class SnapshotComparison {
 
   private static final int PIECE_BYTES = 1 << 16;
 
-  private final ReleasePair stage;
+  private final ReleasePair releasePair;
 
   /** The last entry that the main state machines have applied. */
   private final Supplier<Place> place;
 
-  SnapshotComparison(ReleasePair stage, Supplier<Place> place) {
-    this.stage = stage;
+  SnapshotComparison(ReleasePair releasePair, Supplier<Place> place) {
+    this.releasePair = releasePair;
     this.place = place;
   }
 
   Likeness compare() throws IOException {
-    StateFile old = stage.snapshot(stage.old, Slot.MAIN, "old", place.get());
-    StateFile next = stage.snapshot(stage.next, Slot.MAIN, "new", place.get());
+    StateFile old = releasePair.snapshot(releasePair.old, Slot.MAIN, "old", place.get());
+    StateFile next = releasePair.snapshot(releasePair.next, Slot.MAIN, "new", place.get());
     if (old == null || next == null) {
       return Likeness.UNKNOWN;
     }
@@ -50,9 +50,9 @@ final class SnapshotComparison {
       return Likeness.SAME;
     }
     // Each release may overlook a part that only the other one keeps.
-    Likeness ofNew = judge(stage.next, next, old);
-    Likeness ofOld = judge(stage.old, old, next);
-    for (RunningRelease release : stage.both()) {
+    Likeness ofNew = judge(releasePair.next, next, old);
+    Likeness ofOld = judge(releasePair.old, old, next);
+    for (RunningRelease release : releasePair.both()) {
       release.discard(Slot.SCRATCH);
     }
     return ofNew.compareTo(ofOld) > 0 ? ofNew : ofOld;
@@ -60,9 +60,9 @@ final class SnapshotComparison {
 
   /** Compares the state of the new release with a snapshot that a server has stored here. */
   Likeness compareWith(StateFile stored) throws IOException {
-    StateFile own = stage.snapshot(stage.next, Slot.MAIN, "new", place.get());
-    Likeness likeness = own == null ? Likeness.UNKNOWN : judge(stage.next, own, stored);
-    stage.next.discard(Slot.SCRATCH);
+    StateFile own = releasePair.snapshot(releasePair.next, Slot.MAIN, "new", place.get());
+    Likeness likeness = own == null ? Likeness.UNKNOWN : judge(releasePair.next, own, stored);
+    releasePair.next.discard(Slot.SCRATCH);
     return likeness;
   }
 
@@ -70,12 +70,12 @@ final class SnapshotComparison {
   @Nullable
   String firstDifference() throws IOException {
     JsonDifference difference = JsonDifference.of(
-        stage.snapshot(stage.old, Slot.MAIN, "old", place.get()),
-        stage.snapshot(stage.next, Slot.MAIN, "new", place.get()));
+        releasePair.snapshot(releasePair.old, Slot.MAIN, "old", place.get()),
+        releasePair.snapshot(releasePair.next, Slot.MAIN, "new", place.get()));
     if (difference == null) {
       return null;
     }
-    return stage.isTwice
+    return releasePair.isTwice
         ? difference.describe("in one JVM", "in the other")
         : difference.describe("in the old release", "in the new one");
   }
@@ -83,16 +83,16 @@ final class SnapshotComparison {
   /** Like {@link #firstDifference()}, for the new release and a stored snapshot. */
   @Nullable
   String firstDifferenceFrom(StateFile stored) throws IOException {
-    JsonDifference difference =
-        JsonDifference.of(stored, stage.snapshot(stage.next, Slot.MAIN, "new", place.get()));
+    JsonDifference difference = JsonDifference.of(
+        stored, releasePair.snapshot(releasePair.next, Slot.MAIN, "new", place.get()));
     return difference == null ? null : difference.describe("in the snapshot", "in the replay");
   }
 
   /** Returns why the old release cannot restore the present state of the new one, or null. */
   @Nullable
   String rollbackFailure() throws IOException {
-    StateFile next = stage.snapshot(stage.next, Slot.MAIN, "new", place.get());
-    return next == null ? null : stage.old.restore(Slot.SCRATCH, next);
+    StateFile next = releasePair.snapshot(releasePair.next, Slot.MAIN, "new", place.get());
+    return next == null ? null : releasePair.old.restore(Slot.SCRATCH, next);
   }
 
   private Likeness judge(RunningRelease judge, StateFile own, StateFile foreign)
@@ -101,7 +101,8 @@ final class SnapshotComparison {
       return Likeness.UNKNOWN;
     }
     long foreignDigest = judge.digest(Slot.SCRATCH);
-    StateFile foreignAgain = stage.snapshot(judge, Slot.SCRATCH, "foreign-again", place.get());
+    StateFile foreignAgain =
+        releasePair.snapshot(judge, Slot.SCRATCH, "foreign-again", place.get());
     if (foreignAgain == null || judge.restore(Slot.SCRATCH, own) != null) {
       return Likeness.UNKNOWN;
     }
@@ -128,7 +129,7 @@ final class SnapshotComparison {
   }
 
   private Path rewrite(RunningRelease judge, String name) throws IOException {
-    return requireNonNull(stage.snapshot(judge, Slot.SCRATCH, name, place.get()))
+    return requireNonNull(releasePair.snapshot(judge, Slot.SCRATCH, name, place.get()))
         .path();
   }
 

@@ -19,29 +19,31 @@ final class TimerDivergenceCheck {
   private TimerDivergenceCheck() {}
 
   /** Returns the difference with what is known about its timers. It may move the stage. */
-  static RehearsalProblem explain(ReleasePair stage, RehearsalProblem difference, Comparison states)
-      throws IOException {
+  static RehearsalProblem explain(
+      ReleasePair releasePair, RehearsalProblem difference, Comparison states) throws IOException {
     long index = difference.index();
     boolean isOfEntry =
         List.of(RehearsalProblem.STATE, RehearsalProblem.RESULT).contains(difference.kind());
-    if (!isOfEntry || !stage.hasRunTimers() || index <= stage.history.start().index()) {
+    if (!isOfEntry
+        || !releasePair.hasRunTimers()
+        || index <= releasePair.history.start().index()) {
       return difference;
     }
-    stage.rewind();
-    stage.advance(index - 1);
+    releasePair.rewind();
+    releasePair.advance(index - 1);
     if (states.now() == Likeness.DIFFERENT) {
       return difference;
     }
-    LoggedCommand entry = stage.read(index).get(0);
-    ReleasePair.Played played =
-        stage.play(List.of(LoggedCommand.timeOnly(entry.place(), entry.time())), new boolean[1]);
+    LoggedCommand entry = releasePair.read(index).get(0);
+    ReleasePair.Played played = releasePair.play(
+        List.of(LoggedCommand.timeOnly(entry.place(), entry.time())), new boolean[1]);
     boolean inOld = played.old().get(0).hasRunTimer();
     boolean inNew = played.next().get(0).hasRunTimer();
     if (!inOld && !inNew) {
       return difference;
     }
     String fact = "onTime() ran before this entry"
-        + (inOld == inNew ? "" : " only in " + (inOld ? stage.old : stage.next));
+        + (inOld == inNew ? "" : " only in " + (inOld ? releasePair.old : releasePair.next));
     Likeness likeness =
         played.old().get(0).agreesWith(played.next().get(0)) ? states.now() : Likeness.DIFFERENT;
     return switch (likeness) {
@@ -52,7 +54,7 @@ final class TimerDivergenceCheck {
             .withoutCommand()
             .and(
                 difference.kind().equals(RehearsalProblem.RESULT)
-                    ? new SnapshotComparison(stage, stage::place).firstDifference()
+                    ? new SnapshotComparison(releasePair, releasePair::place).firstDifference()
                     : null)
             .after(
                 "a timer is the cause: " + fact + ", and the releases differed already then. So ");

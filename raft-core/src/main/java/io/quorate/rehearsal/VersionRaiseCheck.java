@@ -24,7 +24,7 @@ final class VersionRaiseCheck {
   /** A sample is repeated, because two JVMs can agree once by chance. */
   private static final int REPETITIONS = 8;
 
-  private final ReleasePair stage;
+  private final ReleasePair releasePair;
   private final long[] checkpoints;
 
   /** Takes over the new release of a stage that has replayed the whole log. */
@@ -42,7 +42,7 @@ final class VersionRaiseCheck {
     history.commandsIn(rise + 1, end).stream()
         .filter(command -> !failed.contains(command.index()))
         .forEach(command -> commands.add(command.bytes()));
-    stage =
+    releasePair =
         replayed.newReleaseTwice(history.with(new SyntheticSuffix(rise, version, end, commands)));
     checkpoints = LongStream.of(rise, end, end + samples.size(), end + commands.size())
         .distinct()
@@ -52,18 +52,18 @@ final class VersionRaiseCheck {
   void run(Results results) throws IOException {
     Results own = new Results();
     try {
-      Replay replay = new Replay(stage, own, /* comparesDigests= */ true);
+      Replay replay = new Replay(releasePair, own, /* comparesDigests= */ true);
       replay.addProblems(replay.run(checkpoints, Duration.ZERO, fraction -> {}));
-      for (RunningRelease release : stage.both()) {
+      for (RunningRelease release : releasePair.both()) {
         ReleasePair.discardAll(release);
       }
     } catch (ReleasePair.NotRestored e) {
-      own.add(stage.problem(RehearsalProblem.SNAPSHOT, e.getMessage() + "."));
+      own.add(releasePair.problem(RehearsalProblem.SNAPSHOT, e.getMessage() + "."));
     } catch (ReleaseFailure e) {
-      own.add(stage.problem(e));
+      own.add(releasePair.problem(e));
     }
     for (RehearsalProblem problem : own.problems()) {
-      boolean isRaised = problem.version() == stage.next.version();
+      boolean isRaised = problem.version() == releasePair.next.version();
       results.add(isRaised ? problem.after("once the version has risen, ") : problem);
     }
   }
