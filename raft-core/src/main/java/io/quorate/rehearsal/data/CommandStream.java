@@ -26,13 +26,13 @@ public final class CommandStream {
   private final @Nullable GroupLog log;
   private final SessionTable sessions;
   private final Set<Long> failed;
-  private final @Nullable SyntheticSuffix future;
+  private final @Nullable SyntheticSuffix suffix;
   private Place place;
   private long time;
 
-  CommandStream(ReplayStart origin, @Nullable GroupLog log, @Nullable SyntheticSuffix future) {
+  CommandStream(ReplayStart origin, @Nullable GroupLog log, @Nullable SyntheticSuffix suffix) {
     this.log = log;
-    this.future = future;
+    this.suffix = suffix;
     this.sessions = SessionTable.fromBytes(origin.sessions());
     this.failed = log == null ? Set.of() : log.failedCommands();
     this.place = ReplayStart.placeOf(origin.metadata());
@@ -41,9 +41,9 @@ public final class CommandStream {
 
   /** Returns the last entry that has been read, which need not be a command. */
   public Place place() {
-    return future == null || place.index() < future.rise()
+    return suffix == null || place.index() < suffix.rise()
         ? place
-        : new Place(place.index(), place.term(), future.version());
+        : new Place(place.index(), place.term(), suffix.version());
   }
 
   /** Returns the time of that entry, in milliseconds since 1970. */
@@ -53,18 +53,18 @@ public final class CommandStream {
 
   /** Reads at least one entry, and at most about a MiB up to this index. */
   public List<LoggedCommand> read(long through) throws IOException {
-    if (future == null) {
+    if (suffix == null) {
       return readLog(through);
-    } else if (place.index() < future.rise()) {
-      return readLog(Math.min(through, future.rise()));
-    } else if (place.index() < future.logEnd()) {
+    } else if (place.index() < suffix.rise()) {
+      return readLog(Math.min(through, suffix.rise()));
+    } else if (place.index() < suffix.logEnd()) {
       place = place();
-      return readLog(Math.min(through, future.logEnd()));
+      return readLog(Math.min(through, suffix.logEnd()));
     }
     List<LoggedCommand> commands = new ArrayList<>();
     while (place.index() < through) {
-      Bytes command = future.commands().get((int) (place.index() - future.logEnd()));
-      place = new Place(place.index() + 1, Math.max(1, place.term()), future.version());
+      Bytes command = suffix.commands().get((int) (place.index() - suffix.logEnd()));
+      place = new Place(place.index() + 1, Math.max(1, place.term()), suffix.version());
       commands.add(new LoggedCommand(place, time, command));
     }
     return commands;

@@ -25,7 +25,7 @@ public final class History {
   private final ReplayStart origin;
   private final @Nullable GroupLog log;
   private final @Nullable ReplayStart newest;
-  private final @Nullable SyntheticSuffix future;
+  private final @Nullable SyntheticSuffix suffix;
 
   private History(
       GroupId group, ReplayStart origin, @Nullable GroupLog log, @Nullable ReplayStart newest) {
@@ -37,8 +37,8 @@ public final class History {
       ReplayStart origin,
       @Nullable GroupLog log,
       @Nullable ReplayStart newest,
-      @Nullable SyntheticSuffix future) {
-    this.future = future;
+      @Nullable SyntheticSuffix suffix) {
+    this.suffix = suffix;
     this.group = group;
     this.origin = origin;
     this.log = log;
@@ -162,7 +162,7 @@ public final class History {
   /** Returns the index up to which the server is known to have applied the log. */
   public long appliedIndex() {
     long applied = log == null ? 0 : log.log().hardState().appliedIndex();
-    return future == null ? applied : Math.min(applied, future.rise());
+    return suffix == null ? applied : Math.min(applied, suffix.rise());
   }
 
   /** Returns the indexes of the commands in the log that count as failed, the newest first. */
@@ -194,6 +194,6 @@ public final class History {
 
   /** Returns the commands from the beginning. */
   public CommandStream commands() {
-    return new CommandStream(origin, log, future);
+    return new CommandStream(origin, log, suffix);
   }
 }
