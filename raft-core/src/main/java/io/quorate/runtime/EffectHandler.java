@@ -157,7 +157,7 @@ final class EffectHandler<C, R> {
       observer.on(new NodeEvent.StateDiffers(differs.follower(), differs.difference()));
     } else if (effect instanceof Effect.BlameChanged changed) {
       parts.digests.writer().onBlameChanged();
-      logBlame(changed.blame());
+      logDivergence(changed.blame());
     } else if (effect instanceof Effect.SendCheck check) {
       if (parts.server.support.isUnderstood(check.message())
           && parts.server.waits.admits(check.message(), parts.node.workers().nanoTime())) {
@@ -253,7 +253,7 @@ final class EffectHandler<C, R> {
     parts.reads.onHandedOut(index);
   }
 
-  private void logBlame(Blame blame) {
+  private void logDivergence(Blame blame) {
     NodeId self = group.status().self();
     if (blame == Blame.NONE) {
       LOG.info("{}/{}: a majority agrees with its state again", self, group.id());
