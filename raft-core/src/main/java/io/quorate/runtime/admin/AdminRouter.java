@@ -90,7 +90,7 @@ public final class AdminRouter {
   private final ForwardedAdminRequests forwarded;
 
   /** Time without a leader after which a request fails, in nanoseconds. */
-  private final long patience;
+  private final long leaderTimeoutNanos;
 
   private final TreeMap<Long, Open> open = new TreeMap<>();
   private long lastNumber;
@@ -110,7 +110,7 @@ public final class AdminRouter {
     this.callbacks = callbacks;
     this.forwarded = new ForwardedAdminRequests(node.core(), node.sender(), transport);
     this.lastNumber = firstNumber;
-    this.patience = node.config().requestTimeout().toNanos();
+    this.leaderTimeoutNanos = node.config().requestTimeout().toNanos();
   }
 
   public void add(PendingReconfiguration request, long now) {
@@ -176,11 +176,13 @@ public final class AdminRouter {
     }
     if (leader == null) {
       // A server that is no member waits too, because somebody may just be adding it.
-      return now - each.heardAt < patience ? null : failure(each, noLeader(), "there is no leader");
+      return now - each.heardAt < leaderTimeoutNanos
+          ? null
+          : failure(each, noLeader(), "there is no leader");
     }
     if (each.request instanceof PendingTransfer transfer && hasEnded(transfer, each, status)) {
       if (each.attempts == 0) {
-        // A leader whose state is blamed must learn that an operator has named it.
+        // A leader whose state is marked as diverged must learn that an operator has named it.
         if (leader.equals(status.self())) {
           return giveToCore(number, each, status, core);
         }
@@ -211,7 +213,7 @@ public final class AdminRouter {
       each.heardAt = now;
       return isNew ? giveToCore(number, each, status, core) : null;
     }
-    if (now - each.heardAt >= patience) {
+    if (now - each.heardAt >= leaderTimeoutNanos) {
       return failure(each, new NotLeaderException(leader), leader + " does not answer");
     }
     if (each.request instanceof PendingReconfiguration change) {
