@@ -236,7 +236,10 @@ public final class Admission<C, R> {
     return leaseReads.take(read) ? read.future() : submit(read);
   }
 
-  /** Waits until the state is as new as a read would need it, even if the state is blamed. */
+  /**
+   * Waits until the state is as new as a read would need it, even if the state is marked as
+   * diverged.
+   */
   CompletableFuture<Boolean> awaitForOperator(ReadConsistency consistency) {
     if (application.isWitness()) {
       return RequestFuture.failed(noStateMachine());

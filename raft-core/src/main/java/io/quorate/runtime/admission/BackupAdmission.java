@@ -40,10 +40,11 @@ public record BackupAdmission(NodeContext node, Admission<?, ?> admission, Backu
   /**
    * Takes a snapshot that contains every command that a read of this consistency sees.
    *
-   * @param isNamed whether an operator wants the state of this server even if it is blamed
+   * @param isNamed whether an operator wants the state of this server even if it is marked as
+   *     diverged
    */
   public CompletableFuture<Backup> begin(boolean isNamed, ReadConsistency consistency) {
-    Runnable check = isNamed ? () -> {} : this::requireUnblamedState;
+    Runnable check = isNamed ? () -> {} : this::requireNoDivergence;
     source.requireRoom();
     check.run();
     return admission
@@ -55,7 +56,7 @@ public record BackupAdmission(NodeContext node, Admission<?, ?> admission, Backu
         });
   }
 
-  private void requireUnblamedState() {
+  private void requireNoDivergence() {
     DigestVerdicts verdicts = node.core().verdicts();
     if (verdicts.withheld()) {
       throw new SnapshotFailedException(DivergenceFindings.problem(node.self(), verdicts.own())

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses the requests of this server's own callers if their answers would be wrong or late: its
- * state is blamed, or its backlog outlasts the request timeout. The requests of other servers and
- * of operators do not pass here. Only the loop uses an object.
+ * state is marked as diverged, or its backlog outlasts the request timeout. The requests of other
+ * servers and of operators do not pass here. Only the loop uses an object.
  */
 public final class RequestGate {
   private final NodeId self;
@@ -41,7 +41,7 @@ public final class RequestGate {
   public @Nullable RaftException refusal(PendingRequest<?> request, long now) {
     if (core.isWithheld()) {
       // A watch begins with a read of its own, which passes here too.
-      return request instanceof PendingWatch ? null : ofBlame(request);
+      return request instanceof PendingWatch ? null : ofDivergence(request);
     }
     Backlog backlog = core.backlog();
     if (backlog == null || !waitsFor(backlog, request)) {
@@ -64,26 +64,29 @@ public final class RequestGate {
     return request instanceof PendingRead<?> read && read.needsMoreThan(core.lastApplied());
   }
 
-  /** Returns the failure of a request that a blamed state must not answer, or null. */
-  private @Nullable RaftException ofBlame(PendingRequest<?> request) {
+  /** Returns the failure of a request that a diverged state must not answer, or null. */
+  private @Nullable RaftException ofDivergence(PendingRequest<?> request) {
     if (request instanceof PendingProposal<?, ?> command && command.mayBeApplied()) {
-      return new OutcomeUnknownException(blame());
+      return new OutcomeUnknownException(divergence());
     }
     boolean isRefused = request instanceof PendingProposal
         || request instanceof PendingWatch
         || (request instanceof PendingRead<?> read && read.promisesNewest());
-    return isRefused ? new UnavailableException(blame()) : null;
+    return isRefused ? new UnavailableException(divergence()) : null;
   }
 
-  private String blame() {
+  private String divergence() {
     return DivergenceFindings.problem(self, core.verdicts().own());
   }
 
-  /** Ends the open requests as soon as the state is blamed, because it would answer them. */
+  /**
+   * Ends the open requests as soon as the state is marked as diverged, because it would answer
+   * them.
+   */
   public void afterFlush() {
     boolean isWithheld = core.isWithheld();
     if (isWithheld && !wasWithheld) {
-      requests.endEarly(this::ofBlame);
+      requests.endEarly(this::ofDivergence);
     }
     wasWithheld = isWithheld;
   }
