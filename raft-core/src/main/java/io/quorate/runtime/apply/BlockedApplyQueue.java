@@ -42,7 +42,7 @@ final class BlockedApplyQueue<C, R> {
   private static final SafeLogger LOG = SafeLogger.limited(ApplyWorker.class);
 
   /** Time without an outcome after which an exception is more than a refused command. */
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
+  private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private final String name;
   private final Workers workers;
@@ -113,7 +113,7 @@ final class BlockedApplyQueue<C, R> {
   void onCommandFailed(Failed<C, R> command) {
     failed = command;
     unlogged.set(command);
-    patientUntil = workers.nanoTime() + PATIENCE_NANOS;
+    patientUntil = workers.nanoTime() + TIMEOUT_NANOS;
   }
 
   /** Notes that the failed command counts as failed everywhere. */
@@ -124,7 +124,7 @@ final class BlockedApplyQueue<C, R> {
 
   void onStateWrong() {
     isStateWrong = true;
-    patientUntil = workers.nanoTime() + PATIENCE_NANOS;
+    patientUntil = workers.nanoTime() + TIMEOUT_NANOS;
   }
 
   void holdBack(Restore<?, ?> restore) {

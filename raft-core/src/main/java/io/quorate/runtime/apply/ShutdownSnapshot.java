@@ -61,8 +61,8 @@ final class ShutdownSnapshot {
   }
 
   /**
-   * Takes the snapshot if the newest one lacks a result. A blamed state gets none, because it would
-   * replace the entries from which the right release can rebuild the state.
+   * Takes the snapshot if the newest one lacks a result. A diverged state gets none, because it
+   * would replace the entries from which the right release can rebuild the state.
    *
    * @param open the command whose outcome is open, or null
    */

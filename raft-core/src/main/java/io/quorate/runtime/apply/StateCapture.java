@@ -345,9 +345,9 @@ public final class StateCapture {
   }
 
   /**
-   * Returns whether the state is blamed. A snapshot would replace the entries from which a restart
-   * with the right release can rebuild it. A full disk or a very long log needs one nevertheless,
-   * because it would stop the other groups of this server too.
+   * Returns whether the state is marked as diverged. A snapshot would replace the entries from
+   * which a restart with the right release can rebuild it. A full disk or a very long log needs one
+   * nevertheless, because it would stop the other groups of this server too.
    */
   private boolean isHeldBack() {
     return group.verdicts().withheld() && !group.status().diskFull() && !trigger.isFarOverdue();
