@@ -35,7 +35,7 @@ final class EffectHandler<C, R> {
   private static final long MAX_WAITING_BYTES = 32 << 10;
 
   private final NodeParts<C, R> parts;
-  private final CoreHandle group;
+  private final CoreHandle coreHandle;
   private final MessageSender sender;
   private final Workers.Worker<ApplierTask> applier;
   private final NodeObserver observer;
@@ -48,7 +48,7 @@ final class EffectHandler<C, R> {
 
   EffectHandler(NodeParts<C, R> parts) {
     this.parts = parts;
-    this.group = parts.node.core();
+    this.coreHandle = parts.node.core();
     this.sender = parts.node.sender();
     this.applier = parts.node.applier();
     this.observer = parts.observer;
@@ -91,11 +91,11 @@ final class EffectHandler<C, R> {
     if (isIdentityLogged) {
       return;
     }
-    GroupIdentity identity = GroupIdentity.of(group.id(), group.view().cluster());
+    GroupIdentity identity = GroupIdentity.of(coreHandle.id(), coreHandle.view().cluster());
     isIdentityLogged = identity.isKnown();
     if (isIdentityLogged
         && parts.server.events.isNews(
-            group.id(),
+            coreHandle.id(),
             "has an identity, which quorate status shows",
             summary -> LOG.info("{}", summary))) {
       LOG.info("{}: the identity of the group is {}", parts.node.name(), identity);
@@ -123,11 +123,11 @@ final class EffectHandler<C, R> {
     } else if (effect instanceof Effect.CancelSnapshot cancel) {
       parts.snapshots.transfers().post(new SnapshotTransfers.Cancel(cancel.to()));
     } else if (effect instanceof Effect.ConfigurationChanged changed) {
-      sender.update(group.id(), group.view());
+      sender.update(coreHandle.id(), coreHandle.view());
       parts.announcer.onChange();
       observer.on(new NodeEvent.ConfigurationChanged(changed.configuration()));
     } else if (effect instanceof Effect.ClusterKnown) {
-      sender.update(group.id(), group.view());
+      sender.update(coreHandle.id(), coreHandle.view());
       logIdentity();
     } else if (effect instanceof Effect.ClusterAwaited awaited) {
       logWaiting("waiting for the cluster: " + awaited.reason());
@@ -176,7 +176,7 @@ final class EffectHandler<C, R> {
       observer.on(new NodeEvent.SteppedDown(stepped.term(), stepped.reason()));
     } else if (effect instanceof Effect.LoadEntries load) {
       parts.memory.onLoad();
-      parts.server.log.loader().post(new EntryLoader.ForCore(group, load));
+      parts.server.log.loader().post(new EntryLoader.ForCore(coreHandle, load));
     } else if (effect instanceof Effect.ProposalsAppended appended) {
       parts.proposals.onAppended(appended);
     } else if (effect instanceof Effect.Forward forward) {
@@ -211,7 +211,7 @@ final class EffectHandler<C, R> {
       parts.coalescing.onEntries();
     }
     parts.server.log.write(
-        group, persist, urgencyOf(persist, weight), parts.apply.guardsFailures());
+        coreHandle, persist, urgencyOf(persist, weight), parts.apply.guardsFailures());
   }
 
   private Urgency urgencyOf(Effect.Persist persist, long weight) {
@@ -254,11 +254,11 @@ final class EffectHandler<C, R> {
   }
 
   private void logDivergence(Blame blame) {
-    NodeId self = group.status().self();
+    NodeId self = coreHandle.status().self();
     if (blame == Blame.NONE) {
-      LOG.info("{}/{}: a majority agrees with its state again", self, group.id());
+      LOG.info("{}/{}: a majority agrees with its state again", self, coreHandle.id());
     } else {
-      LOG.error("{}/{}: {}", self, group.id(), DivergenceFindings.ofSelf(self, blame));
+      LOG.error("{}/{}: {}", self, coreHandle.id(), DivergenceFindings.ofSelf(self, blame));
     }
   }
 
@@ -266,7 +266,7 @@ final class EffectHandler<C, R> {
     LOG.warn(
         "{}: an operator has forced a configuration on {}. Writes that only other servers have are"
             + " lost ({})",
-        group.status().self(),
+        coreHandle.status().self(),
         followed.sender(),
         followed.fork());
     parts.proposals.open().onForkFollowed();

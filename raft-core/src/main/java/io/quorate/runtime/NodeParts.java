@@ -163,7 +163,7 @@ final class NodeParts<C, R> {
     TimeoutCounter timeouts = new TimeoutCounter(NodeParts::needsQuorum, server.health.timeouts());
     requests = new RequestTracker(callbacks, workers, timeouts);
     coalescing = new CoalescingPolicy(
-        node, core, options, server.busyGroups, requests, memory, apply.callers(), apply::wake);
+        node, core, options, server.busyGroups, requests, memory, apply.linger(), apply::wake);
     gate = new RequestGate(server.self(), core, urgent, requests);
     refused = new RefusedRequests(handle, workers, callbacks);
     proposals = ProposalRouter.of(node, callbacks, refused, memory.unwritten, urgent, random);

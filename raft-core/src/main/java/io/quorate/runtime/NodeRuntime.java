@@ -32,7 +32,7 @@ import java.util.concurrent.CompletableFuture;
 final class NodeRuntime<C, R> {
   private final ServerRuntime server;
   private final NodeParts<C, R> parts;
-  private final CoreHandle group;
+  private final CoreHandle coreHandle;
   private final NodeInbox inbox;
   private final NodeLoop<C, R> loop;
   private final NodeResources resources;
@@ -41,9 +41,10 @@ final class NodeRuntime<C, R> {
   NodeRuntime(ServerRuntime server, NodeParts<C, R> parts, CoreObserver observer) {
     this.server = server;
     this.parts = parts;
-    group = parts.node.core();
+    coreHandle = parts.node.core();
     inbox = new NodeInbox(parts);
-    loop = new NodeLoop<>(parts, new FormationObserver(group.id(), server.waiting(), observer));
+    loop =
+        new NodeLoop<>(parts, new FormationObserver(coreHandle.id(), server.waiting(), observer));
     resources = new NodeResources(server, parts, loop);
     try {
       parts.callbacks.start(parts.node);
@@ -83,8 +84,8 @@ final class NodeRuntime<C, R> {
     return parts;
   }
 
-  CoreHandle group() {
-    return group;
+  CoreHandle coreHandle() {
+    return coreHandle;
   }
 
   NodeInbox inbox() {
@@ -93,7 +94,8 @@ final class NodeRuntime<C, R> {
 
   /** Adds the meters and the state of this node to a measurement. */
   void addTo(MetricsCollector measurement) {
-    measurement.add(parts.meters, group.status(), parts.memory.pendingBytes(), parts.isWitness);
+    measurement.add(
+        parts.meters, coreHandle.status(), parts.memory.pendingBytes(), parts.isWitness);
   }
 
   /** Passes an input of the server to the core. */
@@ -102,7 +104,7 @@ final class NodeRuntime<C, R> {
       lostMembers = lost.members();
       parts.turn.onMembersLost(lost.members());
     }
-    group.tell(input);
+    coreHandle.tell(input);
   }
 
   /**
@@ -113,16 +115,17 @@ final class NodeRuntime<C, R> {
    * @return completes when the node can be closed
    */
   CompletableFuture<Void> handOver() {
-    RaftRole role = group.status().role();
+    RaftRole role = coreHandle.status().role();
     AutomaticTransfer handOver = new AutomaticTransfer(null);
     // Another thread may have closed the loop of a leader, and still wait for its state machine.
-    if (role != RaftRole.LEADER || !group.post(new LoopTask.Step(new Input.Transfer(handOver)))) {
+    if (role != RaftRole.LEADER
+        || !coreHandle.post(new LoopTask.Step(new Input.Transfer(handOver)))) {
       handOver.ended().complete(null);
     }
     CompletableFuture<Void> drained = new CompletableFuture<>();
     long limit =
         parts.node.workers().nanoTime() + parts.node.config().electionTimeout().toNanos();
-    if (role == RaftRole.STOPPED || !group.post(new CommandDrain.Begin(drained, limit))) {
+    if (role == RaftRole.STOPPED || !coreHandle.post(new CommandDrain.Begin(drained, limit))) {
       drained.complete(null);
     }
     return CompletableFuture.allOf(handOver.ended(), drained);
@@ -130,11 +133,11 @@ final class NodeRuntime<C, R> {
 
   /** Transfers the leadership, if this node leads, to the voter that the rule chooses. */
   void handOverToPreferred(SpreadRule rule) {
-    CoreStatus status = group.status();
+    CoreStatus status = coreHandle.status();
     NodeId preferred =
-        status.role() == RaftRole.LEADER ? rule.choose(group.id(), status, lostMembers) : null;
+        status.role() == RaftRole.LEADER ? rule.choose(coreHandle.id(), status, lostMembers) : null;
     if (preferred != null && !preferred.equals(status.self())) {
-      group.tell(new Input.Transfer(new AutomaticTransfer(preferred)));
+      coreHandle.tell(new Input.Transfer(new AutomaticTransfer(preferred)));
     }
   }
 

@@ -75,7 +75,7 @@ final class RaftNodeImpl<C, R> implements RaftNode<C, R>, WatchCapacity {
     keys = new KeyAdmission<>(parts.node, application, admission, parts.apply::hasKeys);
     served = new ServedNode<>(
         this,
-        runtime.group(),
+        runtime.coreHandle(),
         ofClients,
         backups,
         new WatchAdmission(parts.node, ofClients, parts.apply.watches()),
@@ -99,7 +99,7 @@ final class RaftNodeImpl<C, R> implements RaftNode<C, R>, WatchCapacity {
         account,
         reserve,
         parts.leaseReads,
-        parts.apply.callers());
+        parts.apply.linger());
   }
 
   /** Returns this node as remote clients use it. */
@@ -277,12 +277,12 @@ final class RaftNodeImpl<C, R> implements RaftNode<C, R>, WatchCapacity {
 
   @Override
   public void stepDown() {
-    runtime.group().tell(new Input.StepDown());
+    runtime.coreHandle().tell(new Input.StepDown());
   }
 
   @Override
   public void campaign() {
-    runtime.group().tell(new Input.ElectionTimeout());
+    runtime.coreHandle().tell(new Input.ElectionTimeout());
   }
 
   @Override
@@ -292,7 +292,7 @@ final class RaftNodeImpl<C, R> implements RaftNode<C, R>, WatchCapacity {
 
   @Override
   public RaftStatus status() {
-    CoreStatus core = runtime.group().status();
+    CoreStatus core = runtime.coreHandle().status();
     long now = workers.nanoTime();
     List<RaftStatus.Follower> followers = core.progress().stream()
         .map(follower -> new RaftStatus.Follower(
@@ -326,7 +326,7 @@ final class RaftNodeImpl<C, R> implements RaftNode<C, R>, WatchCapacity {
 
   @Override
   public Indexed<ClusterConfiguration> committedConfiguration() {
-    return runtime.group().committedConfiguration();
+    return runtime.coreHandle().committedConfiguration();
   }
 
   @Override

@@ -27,7 +27,7 @@ final class ServerNodes {
   private final MeterTotals ended = new MeterTotals();
 
   void add(NodeRuntime<?, ?> node) {
-    running.put(node.group().id(), node);
+    running.put(node.coreHandle().id(), node);
   }
 
   /** Removes a node that is being closed. Keeps its resources until they have ended. */

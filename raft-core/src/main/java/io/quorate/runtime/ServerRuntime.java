@@ -293,7 +293,8 @@ public sealed class ServerRuntime permits SingleNodeServer {
   public void spreadLeaders() {
     parts.heartbeat.spreadLeaders(SpreadRule.ALL_VOTERS);
     if (nodes.running().values().stream()
-        .anyMatch(node -> SpreadRule.prioritiesDiffer(node.group().status().configuration()))) {
+        .anyMatch(
+            node -> SpreadRule.prioritiesDiffer(node.coreHandle().status().configuration()))) {
       LOG.warn(
           "{}: spreadLeaders ignores the priorities of the voters, which differ."
               + " Call spreadLeadersByPriority to respect them",
@@ -359,23 +360,23 @@ public sealed class ServerRuntime permits SingleNodeServer {
    * @throws IllegalStateException if the server is closed
    */
   final void add(NodeRuntime<?, ?> node) throws IOException {
-    CoreHandle group = node.group();
+    CoreHandle coreHandle = node.coreHandle();
     waiting.onStarted(
-        group,
+        coreHandle,
         Durations.nanos(node.parts().node.config().electionTimeout()),
-        parts.log.hasLog(group.id()));
+        parts.log.hasLog(coreHandle.id()));
     nodes.add(node);
     // The server may have been closed while the node started. Then it has not seen this node.
     parts.log.users().requireOpen();
-    ClusterView view = group.view();
-    parts.sender.update(group.id(), view);
+    ClusterView view = coreHandle.view();
+    parts.sender.update(coreHandle.id(), view);
     // Before the update, a new group would look like a stopped one, and a seed would wait for it.
-    parts.log.onStarted(group.id());
-    joinNetwork(group.id(), view);
+    parts.log.onStarted(coreHandle.id());
+    joinNetwork(coreHandle.id(), view);
     parts.support.post(
-        new MemberFeatures.Members(group.id(), view.configuration().members()));
-    groupData.ask(group.id());
-    parts.log.disk().tellNewGroup(group::tell);
+        new MemberFeatures.Members(coreHandle.id(), view.configuration().members()));
+    groupData.ask(coreHandle.id());
+    parts.log.disk().tellNewGroup(coreHandle::tell);
     parts.health.allClear().watch();
   }
 

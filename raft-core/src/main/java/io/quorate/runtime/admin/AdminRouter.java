@@ -83,7 +83,7 @@ public final class AdminRouter {
     }
   }
 
-  private final CoreHandle group;
+  private final CoreHandle coreHandle;
   private final MessageSender sender;
   private final Transport transport;
   private final CallbackExecutor callbacks;
@@ -104,7 +104,7 @@ public final class AdminRouter {
    */
   public AdminRouter(
       NodeContext node, Transport transport, CallbackExecutor callbacks, long firstNumber) {
-    this.group = node.core();
+    this.coreHandle = node.core();
     this.sender = node.sender();
     this.transport = transport;
     this.callbacks = callbacks;
@@ -152,7 +152,7 @@ public final class AdminRouter {
     }
     open.values().removeIf(each -> each.request.isOver());
     if (!open.isEmpty()) {
-      CoreStatus status = group.status();
+      CoreStatus status = coreHandle.status();
       for (long number : List.copyOf(open.keySet())) {
         Open each = open.get(number);
         RaftException failure = each == null ? null : advance(number, each, status, now, core);
@@ -229,8 +229,8 @@ public final class AdminRouter {
     ClusterConfiguration result = each.result();
     if (result == null
         || (now - each.heardAt < COMMIT_NANOS
-            && result.isMember(group.status().self())
-            && !result.equals(group.committedConfiguration().value()))) {
+            && result.isMember(coreHandle.status().self())
+            && !result.equals(coreHandle.committedConfiguration().value()))) {
       return false;
     }
     callbacks.run(() -> ((PendingReconfiguration) each.request).succeed(result));
@@ -238,7 +238,7 @@ public final class AdminRouter {
   }
 
   private NotLeaderException noLeader() {
-    String outside = group.whyNoMember();
+    String outside = coreHandle.whyNoMember();
     return outside == null ? new NotLeaderException(null) : NotLeaderException.ofNonMember(outside);
   }
 
@@ -414,14 +414,14 @@ public final class AdminRouter {
     if (failure != null) {
       callbacks.fail(request, new MembershipChangeException(failure));
     } else {
-      ClusterConfiguration forced = group.status().configuration();
+      ClusterConfiguration forced = coreHandle.status().configuration();
       callbacks.run(() -> request.succeed(forced));
     }
   }
 
   /** Ends a request to decide a failed command. The failure is null if there was none. */
   public void ended(PendingDecision request, @Nullable String failure) {
-    CoreStatus status = group.status();
+    CoreStatus status = coreHandle.status();
     if (failure == null) {
       LOG.warn("{}: an operator has decided that {}", status.self(), request);
       callbacks.run(() -> request.succeed(request.index()));

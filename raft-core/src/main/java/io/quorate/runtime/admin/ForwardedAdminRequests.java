@@ -95,7 +95,7 @@ final class ForwardedAdminRequests {
     }
   }
 
-  private final CoreHandle group;
+  private final CoreHandle coreHandle;
   private final MessageSender sender;
   private final Transport transport;
 
@@ -105,8 +105,8 @@ final class ForwardedAdminRequests {
   /** Term of these requests. */
   private long term;
 
-  ForwardedAdminRequests(CoreHandle group, MessageSender sender, Transport transport) {
-    this.group = group;
+  ForwardedAdminRequests(CoreHandle coreHandle, MessageSender sender, Transport transport) {
+    this.coreHandle = coreHandle;
     this.sender = sender;
     this.transport = transport;
   }
@@ -117,7 +117,7 @@ final class ForwardedAdminRequests {
    */
   @Nullable
   Input take(AdminRequest message) {
-    CoreStatus status = group.status();
+    CoreStatus status = coreHandle.status();
     if (!status.isLeaderFor(message)) {
       return null;
     }

@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 public final class MemberInfoAnnouncer {
   private static final long REPEAT_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
-  private final CoreHandle group;
+  private final CoreHandle coreHandle;
   private final Workers workers;
   private final MessageSender sender;
   private final Announcement full;
@@ -38,7 +38,7 @@ public final class MemberInfoAnnouncer {
    *     announces no later version, because the cluster could raise it and so prevent a rollback.
    */
   public MemberInfoAnnouncer(NodeContext node, Announcement full, BooleanSupplier isUnproven) {
-    this.group = node.core();
+    this.coreHandle = node.core();
     this.workers = node.workers();
     this.sender = node.sender();
     this.full = full;
@@ -65,7 +65,7 @@ public final class MemberInfoAnnouncer {
       return;
     }
     dueAt = Long.MAX_VALUE;
-    CoreStatus status = group.status();
+    CoreStatus status = coreHandle.status();
     NodeId self = status.self();
     NodeId leader = status.leader();
     ClusterConfiguration configuration = status.configuration();

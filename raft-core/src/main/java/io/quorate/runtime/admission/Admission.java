@@ -62,7 +62,7 @@ public final class Admission<C, R> {
   private final UrgentCommands urgent;
   private final ByteBudget budget;
   private final LeaseReads leaseReads;
-  private final ProposalLinger callers;
+  private final ProposalLinger linger;
 
   /**
    * Creates an entrance.
@@ -76,7 +76,7 @@ public final class Admission<C, R> {
       CommandAccount account,
       ByteBudget reserve,
       LeaseReads leaseReads,
-      ProposalLinger callers) {
+      ProposalLinger linger) {
     this.node = node;
     this.workers = node.workers();
     this.application = application;
@@ -86,7 +86,7 @@ public final class Admission<C, R> {
     this.urgent = UrgentCommands.of(application.codec());
     this.budget = account.budget();
     this.leaseReads = leaseReads;
-    this.callers = callers;
+    this.linger = linger;
   }
 
   /**
@@ -157,7 +157,7 @@ public final class Admission<C, R> {
         new PendingProposal<>(encoded, decoded, charged, now, deadline, fence);
     if (holder != null) {
       holder.accept(proposal);
-    } else if (!callers.post(proposal, now)) {
+    } else if (!linger.post(proposal, now)) {
       proposal.fail(proposal.stopped("closed"));
     }
     return proposal.future();

@@ -39,7 +39,7 @@ public final class ApplyParts<C, R> implements AutomaticEntries.Needs {
 
   private final NodeContext node;
   private final StateMachineGate gate = new StateMachineGate();
-  private final StateRefCount users = new StateRefCount();
+  private final StateRefCount refCount = new StateRefCount();
   private final @Nullable DurableStateMachine<C, R> durable;
   private final CommandApplier<C, R> commands;
   private final DigestScheduler digests;
@@ -49,7 +49,7 @@ public final class ApplyParts<C, R> implements AutomaticEntries.Needs {
   /** The state machine has applied entries before this start. */
   private final boolean hasState;
 
-  private final ProposalLinger callers;
+  private final ProposalLinger linger;
   private final Watches watches;
   private final MemberFeatures support;
   private final @Nullable KeySettings<R> keys;
@@ -77,13 +77,13 @@ public final class ApplyParts<C, R> implements AutomaticEntries.Needs {
             restored.failedBatch(),
             restored.failedBatchWriter());
     LightSnapshots light =
-        durable == null ? null : new LightSnapshots(node, durable, support, users, start);
+        durable == null ? null : new LightSnapshots(node, durable, support, refCount, start);
     commands =
         new CommandApplier<>(application, node.loop(), restored, transaction, node.self(), gate);
     digests = new DigestScheduler(stateMachine, node, commands::last, digestParts);
     StateCapture capture =
         new StateCapture(node, stateMachine, commands, snapshots, callbacks, restored, light);
-    callers = new ProposalLinger(node.loop());
+    linger = new ProposalLinger(node.loop());
     watches = new Watches(node.workers(), gate::isClosed);
     this.support = support;
     keys = application.keys();
@@ -92,15 +92,15 @@ public final class ApplyParts<C, R> implements AutomaticEntries.Needs {
     applier = new ApplyWorker<>(
         node,
         new ApplyWorker.Parts<>(
-            gate, users, commands, transaction, capture, digests, digestParts.replay(), watches),
+            gate, refCount, commands, transaction, capture, digests, digestParts.replay(), watches),
         lastSnapshot,
         meter,
-        callers);
+        linger);
   }
 
   /** Returns the way to the loop for the commands of the application. */
-  public ProposalLinger callers() {
-    return callers;
+  public ProposalLinger linger() {
+    return linger;
   }
 
   /** Returns the watches, which only a query may use. */
@@ -231,7 +231,7 @@ public final class ApplyParts<C, R> implements AutomaticEntries.Needs {
    * @param capturesEnded completes when the last capture has been closed
    */
   public CompletableFuture<Void> endCalls(CompletableFuture<Void> capturesEnded) {
-    CompletableFuture<Void> ended = CompletableFuture.allOf(gate.close(), users.close());
+    CompletableFuture<Void> ended = CompletableFuture.allOf(gate.close(), refCount.close());
     DurableStateMachine<C, R> database = durable;
     return database == null
         ? ended

@@ -99,7 +99,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
    */
   record Parts<C, R>(
       StateMachineGate gate,
-      StateRefCount users,
+      StateRefCount refCount,
       CommandApplier<C, R> commands,
       @Nullable StateBatch transaction,
       StateCapture capture,
@@ -142,16 +142,16 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
       Parts<C, R> parts,
       ShutdownSnapshot lastSnapshot,
       CommandMeter meter,
-      ProposalLinger callers) {
+      ProposalLinger linger) {
     this.node = node;
     this.gate = parts.gate;
     this.parts = parts;
     this.capture = parts.capture;
     this.replay = parts.replay;
     this.lastSnapshot = lastSnapshot;
-    this.queries = new Queries(node, parts.users);
+    this.queries = new Queries(node, parts.refCount);
     this.wait = new BlockedApplyQueue<>(node.name(), node.workers());
-    this.entries = new EntryApplier<>(node, parts, wait, lastSnapshot, meter, callers);
+    this.entries = new EntryApplier<>(node, parts, wait, lastSnapshot, meter, linger);
     this.blocked = new BlockedThreadLog(node.name(), parts.commands::begunIndex);
   }
 
@@ -351,7 +351,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
 
   private void restoreIfUnused(Restore<?, ?> restore) throws NodeFailure {
     reopenAt = Long.MAX_VALUE;
-    CompletableFuture<Void> freed = parts.users.exclude();
+    CompletableFuture<Void> freed = parts.refCount.exclude();
     if (!freed.isDone()) {
       wait.holdBack(restore);
       CompletableFuture<?> unused = freed.thenRun(() -> node.applier().post(new StateFreed()));
@@ -362,7 +362,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
       reopenAt = node.workers().nanoTime() + REOPEN_NANOS;
       return;
     }
-    parts.users.admit();
+    parts.refCount.admit();
     restore.covered.forEach(parts.commands::settleCovered);
   }
 

@@ -37,7 +37,7 @@ final class EntryApplier<C, R> {
   private final BlockedApplyQueue<C, R> wait;
   private final ShutdownSnapshot lastSnapshot;
   private final CommandMeter meter;
-  private final ProposalLinger callers;
+  private final ProposalLinger linger;
 
   // Number of entries in the open transaction, and of this server's callers who wait for them.
   private int openEntries;
@@ -49,7 +49,7 @@ final class EntryApplier<C, R> {
       BlockedApplyQueue<C, R> wait,
       ShutdownSnapshot lastSnapshot,
       CommandMeter meter,
-      ProposalLinger callers) {
+      ProposalLinger linger) {
     this.node = node;
     this.gate = parts.gate();
     this.commands = parts.commands();
@@ -60,7 +60,7 @@ final class EntryApplier<C, R> {
     this.wait = wait;
     this.lastSnapshot = lastSnapshot;
     this.meter = meter;
-    this.callers = callers;
+    this.linger = linger;
   }
 
   /** Applies the entries of a batch from this position on, and measures that. */
@@ -72,7 +72,7 @@ final class EntryApplier<C, R> {
     long before = batch.committed().entries().get(0).index() + position - 1;
     meter.begin(batch.proposals().size());
     if (position == 0) {
-      callers.expect(batch.ownCallers(), node.workers().nanoTime());
+      linger.expect(batch.ownCallers(), node.workers().nanoTime());
     }
     try {
       apply(batch, position);
@@ -170,7 +170,7 @@ final class EntryApplier<C, R> {
     }
     gate.guard(transaction).end(commands.position(node.core().id()));
     commands.onBatchEnded();
-    callers.expect(openCallers, node.workers().nanoTime());
+    linger.expect(openCallers, node.workers().nanoTime());
     transaction.answer();
     meter.end(openEntries);
     report(new Input.Applied(commands.appliedIndex()), /* canWait= */ false);
@@ -184,7 +184,7 @@ final class EntryApplier<C, R> {
     LoopTask report = new LoopTask.Step(applied);
     if (canWait) {
       node.loop().postLazily(report, node.workers().nextTick());
-    } else if (!callers.postIfAwaiting(report, node.workers().nanoTime())) {
+    } else if (!linger.postIfAwaiting(report, node.workers().nanoTime())) {
       node.workers().carry(() -> node.loop().post(report));
     }
   }

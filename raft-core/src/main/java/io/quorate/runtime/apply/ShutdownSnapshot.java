@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Design: {@code docs/design/commands.md}.
  */
 final class ShutdownSnapshot {
-  private final CoreHandle group;
+  private final CoreHandle coreHandle;
   private final CommandApplier<?, ?> commands;
   private final SnapshotParts snapshots;
 
@@ -35,11 +35,11 @@ final class ShutdownSnapshot {
   private volatile boolean isTaken;
 
   ShutdownSnapshot(
-      CoreHandle group,
+      CoreHandle coreHandle,
       CommandApplier<?, ?> commands,
       SnapshotParts snapshots,
       @Nullable LightSnapshots light) {
-    this.group = group;
+    this.coreHandle = coreHandle;
     this.commands = commands;
     this.snapshots = snapshots;
     this.light = light;
@@ -47,7 +47,7 @@ final class ShutdownSnapshot {
 
   /** Asks for the snapshot, and returns whether the node may need one. For any thread. */
   boolean request() {
-    isRequested = light != null && group.status().stopReason() == null;
+    isRequested = light != null && coreHandle.status().stopReason() == null;
     return isRequested;
   }
 
@@ -68,8 +68,8 @@ final class ShutdownSnapshot {
    */
   void take(@Nullable LogEntry open) {
     if (light == null
-        || commands.lastResultIndex() <= group.status().snapshot().index()
-        || group.verdicts().withheld()) {
+        || commands.lastResultIndex() <= coreHandle.status().snapshot().index()
+        || coreHandle.verdicts().withheld()) {
       skip();
       return;
     }

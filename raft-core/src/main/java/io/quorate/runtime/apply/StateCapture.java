@@ -49,7 +49,7 @@ public final class StateCapture {
   private final StateMachine<?, ?> stateMachine;
   private final CommandApplier<?, ?> commands;
   private final @Nullable SnapshotStore store;
-  private final CoreHandle group;
+  private final CoreHandle coreHandle;
   private final CallbackExecutor callbacks;
   private final SnapshotParts snapshots;
   private final Compaction compaction;
@@ -125,9 +125,9 @@ public final class StateCapture {
     this.stateMachine = stateMachine;
     this.commands = commands;
     this.store = snapshots.store();
-    this.group = node.core();
+    this.coreHandle = node.core();
     this.first = new FirstSnapshots(
-        group,
+        coreHandle,
         Durations.nanos(node.config().electionTimeout()),
         snapshots.compaction()::lastReplaced);
     this.callbacks = callbacks;
@@ -135,15 +135,15 @@ public final class StateCapture {
     this.compaction = snapshots.compaction();
     compaction.onStart(restored.backlog().entries(), restored.backlog().bytes());
     this.applied = restored.start().lastApplied();
-    CoreStatus status = group.status();
+    CoreStatus status = coreHandle.status();
     this.newest = status.snapshot().index();
     this.owesCopy = restored.start().isSnapshotLight()
         && status.configuration().members().stream()
             .anyMatch(member -> status.configuration().member(member).isWitness());
     this.trigger = new SnapshotTrigger(
-        SnapshotStagger.of(node.config().snapshots(), group.id()),
+        SnapshotStagger.of(node.config().snapshots(), coreHandle.id()),
         status.self(),
-        new ScheduleFacts(group, snapshots),
+        new ScheduleFacts(coreHandle, snapshots),
         restored.backlog(),
         node.workers().nanoTime());
   }
@@ -177,7 +177,9 @@ public final class StateCapture {
       }
       copies.onReleased(snapshots.releasedIndex());
       copies.add(
-          need, now, () -> quorum.isShort(group.status(), now) || !newMembers().isEmpty());
+          need,
+          now,
+          () -> quorum.isShort(coreHandle.status(), now) || !newMembers().isEmpty());
     }
   }
 
@@ -187,7 +189,7 @@ public final class StateCapture {
     if (written) {
       newest = Math.max(newest, index);
       endInterval();
-      commands.sessions().forgetSkipped(group.status().base().index());
+      commands.sessions().forgetSkipped(coreHandle.status().base().index());
       if (isAttemptCopy) {
         copies.onWritten(index);
         first.onCopied();
@@ -249,9 +251,9 @@ public final class StateCapture {
       wasRestored = false;
       trigger.onReceived(Math.max(0, applied - newest), now);
     }
-    if (owesCopy && group.status().role() == RaftRole.LEADER) {
+    if (owesCopy && coreHandle.status().role() == RaftRole.LEADER) {
       owesCopy = false;
-      copies.add(new SnapshotNeed.Copy(group.status().snapshot().index()), now, () -> false);
+      copies.add(new SnapshotNeed.Copy(coreHandle.status().snapshot().index()), now, () -> false);
     }
     trigger.setFailing(snapshots.meter().whyFailing() != null);
     boolean isDue = !impossible && trigger.isDue(applied, now);
@@ -285,9 +287,9 @@ public final class StateCapture {
       refuse("the node has no snapshot store (RaftNode.Builder.snapshots)");
     } else if (applied == 0) {
       failRequests("nothing has been applied yet");
-    } else if (!asked && group.status().snapshot().index() > newest) {
+    } else if (!asked && coreHandle.status().snapshot().index() > newest) {
       // In the meantime, the designated server has sent a snapshot.
-      CoreStatus status = group.status();
+      CoreStatus status = coreHandle.status();
       newest = status.snapshot().index();
       owesCompaction = false;
       trigger.onReceived(Math.max(0, applied - newest), now);
@@ -323,7 +325,7 @@ public final class StateCapture {
 
   /** Returns whether only a light snapshot can free the disk, because a copy needs room. */
   private boolean isDiskShort() {
-    return light != null && group.status().diskFull();
+    return light != null && coreHandle.status().diskFull();
   }
 
   /** Returns whether a user, another server or a full disk waits for the next capture. */
@@ -350,14 +352,16 @@ public final class StateCapture {
    * nevertheless, because it would stop the other groups of this server too.
    */
   private boolean isHeldBack() {
-    return group.verdicts().withheld() && !group.status().diskFull() && !trigger.isFarOverdue();
+    return coreHandle.verdicts().withheld()
+        && !coreHandle.status().diskFull()
+        && !trigger.isFarOverdue();
   }
 
   private void capture(long now, SessionTableSnapshot sessions, List<PendingSnapshot> served) {
     isAttemptCopy = true;
     Capture capture;
     try {
-      capture = stateMachine.snapshot(commands.position(group.id()));
+      capture = stateMachine.snapshot(commands.position(coreHandle.id()));
       if (capture == null && light != null) {
         throw new IllegalStateException(
             "snapshot(position) has returned null, so no other server can get the state");
@@ -405,7 +409,7 @@ public final class StateCapture {
   private void refuse(String reason) {
     if (!impossible) {
       impossible = true;
-      LOG.warn("the log of {} grows without limit: {}", group.id(), reason);
+      LOG.warn("the log of {} grows without limit: {}", coreHandle.id(), reason);
     }
     if (!isAttemptAsked) {
       snapshots.meter().onImpossible(reason);
@@ -426,7 +430,9 @@ public final class StateCapture {
     commands
         .undone()
         .beforeAwaitingSnapshot(
-            group.healthFacts().undoneCommand(), store != null, commands.position(group.id()));
+            coreHandle.healthFacts().undoneCommand(),
+            store != null,
+            commands.position(coreHandle.id()));
   }
 
   /** Replaces the state with that of a snapshot. */
@@ -454,7 +460,7 @@ public final class StateCapture {
     if (store == null) {
       throw new FileNotFoundException("the node has no snapshot store");
     }
-    SnapshotContent content = new SnapshotContent(store, group.id());
+    SnapshotContent content = new SnapshotContent(store, coreHandle.id());
     if (commands.undone().hasAcknowledged()) {
       commands.undone().beforeRestore(commands.sessions(), content.sessions(snapshot));
     }
@@ -463,7 +469,7 @@ public final class StateCapture {
   }
 
   /** Answers the questions of an {@link AdaptiveSchedule} from the parts of a node. */
-  private record ScheduleFacts(CoreHandle group, SnapshotParts snapshots)
+  private record ScheduleFacts(CoreHandle coreHandle, SnapshotParts snapshots)
       implements AdaptiveSchedule.Facts {
     @Override
     public long snapshotBytes() {
@@ -477,8 +483,8 @@ public final class StateCapture {
 
     @Override
     public double phase() {
-      CoreStatus status = group.status();
-      return SnapshotStagger.phase(group.id(), status.self(), status.configuration());
+      CoreStatus status = coreHandle.status();
+      return SnapshotStagger.phase(coreHandle.id(), status.self(), status.configuration());
     }
   }
 }

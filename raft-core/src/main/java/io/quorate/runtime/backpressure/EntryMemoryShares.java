@@ -24,16 +24,16 @@ final class EntryMemoryShares {
   }
 
   /** Gives a share to a group that has become busy. */
-  synchronized void add(CoreHandle group) {
-    if (busy.add(group) && !adjust()) {
-      group.tell(new Input.MemoryLimit(share));
+  synchronized void add(CoreHandle coreHandle) {
+    if (busy.add(coreHandle) && !adjust()) {
+      coreHandle.tell(new Input.MemoryLimit(share));
     }
   }
 
   /** Takes the share from a group, if it has one. */
-  synchronized void remove(CoreHandle group) {
-    if (busy.remove(group)) {
-      group.tell(new Input.MemoryLimit(0));
+  synchronized void remove(CoreHandle coreHandle) {
+    if (busy.remove(coreHandle)) {
+      coreHandle.tell(new Input.MemoryLimit(0));
       adjust();
     }
   }
@@ -52,7 +52,7 @@ final class EntryMemoryShares {
       return false;
     }
     Input limit = new Input.MemoryLimit(share);
-    busy.forEach(group -> group.tell(limit));
+    busy.forEach(coreHandle -> coreHandle.tell(limit));
     return true;
   }
 }

@@ -52,7 +52,7 @@ public final class NodeMemory implements NodeObserver {
   public final UnwrittenBytes unwritten = new UnwrittenBytes();
 
   private final @Nullable ServerMemory server;
-  private final CoreHandle group;
+  private final CoreHandle coreHandle;
   private final long maxUnwritten;
   private final boolean isWitness;
 
@@ -78,7 +78,7 @@ public final class NodeMemory implements NodeObserver {
 
     RaftConfig config = node.config();
     this.server = server;
-    this.group = node.core();
+    this.coreHandle = node.core();
     this.maxUnwritten = config.maxPendingBytes();
     this.isWitness = isWitness;
     requests = new ByteBudget(config.maxPendingBytes(), server == null ? null : server.requests);
@@ -173,10 +173,10 @@ public final class NodeMemory implements NodeObserver {
       return checkAt;
     }
     if (hasWorked || isApplying()) {
-      server.entries.add(group);
+      server.entries.add(coreHandle);
       checkAt = now + IDLE_NANOS;
     } else {
-      server.entries.remove(group);
+      server.entries.remove(coreHandle);
       checkAt = Long.MAX_VALUE;
     }
     hasWorked = false;
@@ -192,7 +192,7 @@ public final class NodeMemory implements NodeObserver {
 
   /** Returns whether a slow state machine may still hold entries of the group's share. */
   private boolean isApplying() {
-    CoreStatus status = group.status();
+    CoreStatus status = coreHandle.status();
     return !isWitness && status.lastApplied() < status.commitIndex();
   }
 
@@ -209,7 +209,7 @@ public final class NodeMemory implements NodeObserver {
     if (server != null) {
       reportUnwritten(server, 0);
       List.of(requests, requestsOfClients, messages, chunks, sentChunks).forEach(ByteBudget::leave);
-      server.entries.remove(group);
+      server.entries.remove(coreHandle);
     }
   }
 }

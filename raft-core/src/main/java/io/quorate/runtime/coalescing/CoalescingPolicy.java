@@ -50,7 +50,7 @@ public final class CoalescingPolicy {
   private final BusyGroups busyGroups;
   private final RequestTracker requests;
   private final NodeMemory memory;
-  private final ProposalLinger callers;
+  private final ProposalLinger linger;
   private final Runnable wakeApplier;
 
   private boolean isCoalescing;
@@ -76,7 +76,7 @@ public final class CoalescingPolicy {
       BusyGroups busyGroups,
       RequestTracker requests,
       NodeMemory memory,
-      ProposalLinger callers,
+      ProposalLinger linger,
       Runnable wakeApplier) {
     this.node = node;
     this.core = core;
@@ -84,7 +84,7 @@ public final class CoalescingPolicy {
     this.busyGroups = busyGroups;
     this.requests = requests;
     this.memory = memory;
-    this.callers = callers;
+    this.linger = linger;
     this.wakeApplier = wakeApplier;
   }
 
@@ -117,7 +117,7 @@ public final class CoalescingPolicy {
     boolean isWanted = busyGroups.areMany(now) && !isAwaited(now) && memory.canReportsWait();
     if (isWanted != isCoalescing) {
       isCoalescing = isWanted;
-      callers.setCoalescing(isWanted);
+      linger.setCoalescing(isWanted);
       toCore.accept(new Input.Coalescing(isWanted));
     }
     if (isCoalescing) {

@@ -24,7 +24,7 @@ public final class FirstSnapshots {
 
   private record Failed(long term, int count, long at) {}
 
-  private final CoreHandle group;
+  private final CoreHandle coreHandle;
   private final long pauseNanos;
 
   /** Gives the last entry that log compaction would remove after a snapshot of an index. */
@@ -33,9 +33,9 @@ public final class FirstSnapshots {
   private final Map<NodeId, Failed> failures = new HashMap<>();
 
   public FirstSnapshots(
-      CoreHandle group, long electionTimeoutNanos, LongUnaryOperator lastReplaced) {
+      CoreHandle coreHandle, long electionTimeoutNanos, LongUnaryOperator lastReplaced) {
     this.lastReplaced = lastReplaced;
-    this.group = group;
+    this.coreHandle = coreHandle;
     this.pauseNanos = electionTimeoutNanos;
   }
 
@@ -65,7 +65,7 @@ public final class FirstSnapshots {
 
   /** Returns the followers with empty logs to which this leader may still send all entries. */
   public List<NodeId> waiting() {
-    return waitingIn(group.status());
+    return waitingIn(coreHandle.status());
   }
 
   private List<NodeId> waitingIn(CoreStatus status) {
@@ -81,7 +81,7 @@ public final class FirstSnapshots {
 
   /** Counts a failed attempt if this follower waits, and waives its snapshot after the last one. */
   public void onFailed(NodeId follower, String reason, long now) {
-    CoreStatus status = group.status();
+    CoreStatus status = coreHandle.status();
     failures
         .keySet()
         .retainAll(status.progress().stream().map(each -> each.id()).toList());
@@ -118,8 +118,8 @@ public final class FirstSnapshots {
         "{} joins {} without a snapshot, because {}. It lacks all data that the database had"
             + " before the first command; see docs/use/databases.md",
         follower,
-        group.id(),
+        coreHandle.id(),
         reason);
-    group.tell(new Input.SnapshotWaived(follower));
+    coreHandle.tell(new Input.SnapshotWaived(follower));
   }
 }

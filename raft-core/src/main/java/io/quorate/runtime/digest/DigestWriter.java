@@ -33,7 +33,7 @@ public final class DigestWriter {
   }
 
   private final NodeContext node;
-  private final CoreHandle group;
+  private final CoreHandle coreHandle;
   private final @Nullable SnapshotStore store;
   private final DigestJournal journal;
   private final Workers.Worker<Task> worker;
@@ -49,7 +49,7 @@ public final class DigestWriter {
   /** Creates a writer that only queues its tasks until {@link #start}. */
   public DigestWriter(NodeContext node, @Nullable SnapshotStore store, StoredDigests stored) {
     this.node = node;
-    this.group = node.core();
+    this.coreHandle = node.core();
     this.store = store;
     this.stored = stored;
     this.journal = new DigestJournal(stored.digests());
@@ -64,7 +64,7 @@ public final class DigestWriter {
   /** Notes the digest of the state after this entry. */
   void onDigest(EntryId entry, long value) {
     isUsed = true;
-    group.forkIfComparable(entry).ifPresent(fork -> {
+    coreHandle.forkIfComparable(entry).ifPresent(fork -> {
       if (journal.add(new KeyedDigest(fork, entry, value)) && !isPlanned.getAndSet(true)) {
         worker.post(Task.WRITE_SOON);
       }
@@ -103,15 +103,16 @@ public final class DigestWriter {
   }
 
   private void write() {
-    DigestVerdicts verdicts = group.verdicts();
+    DigestVerdicts verdicts = coreHandle.verdicts();
     List<KeyedDigest> digests = journal.from(
-        group.status().snapshot().index(), !verdicts.isMarkedDiverged() && !verdicts.unconfirmed());
+        coreHandle.status().snapshot().index(),
+        !verdicts.isMarkedDiverged() && !verdicts.unconfirmed());
     if (store == null || digests.equals(stored.digests())) {
       return;
     }
     try {
       StoredDigests next = stored.with(digests);
-      store.storeDigests(group.id(), next.toBytes());
+      store.storeDigests(coreHandle.id(), next.toBytes());
       stored = next;
     } catch (Throwable e) {
       FAILURES.log(

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReplayCheck {
   private final StateMachine<?, ?> stateMachine;
-  private final CoreHandle group;
+  private final CoreHandle coreHandle;
   private final NodeObserver observer;
   private final ArrayDeque<KeyedDigest> expected;
   private final List<ApplierTask> heldBack = new ArrayList<>();
@@ -65,12 +65,12 @@ public final class ReplayCheck {
   /** Creates the check of a node that has just started. */
   public ReplayCheck(
       StateMachine<?, ?> stateMachine,
-      CoreHandle group,
+      CoreHandle coreHandle,
       NodeObserver observer,
       InitialState start,
       StoredDigests stored) {
     this.stateMachine = stateMachine;
-    this.group = group;
+    this.coreHandle = coreHandle;
     this.observer = observer;
     this.expected = new ArrayDeque<>(stored.digests());
     this.first = start.lastApplied();
@@ -102,7 +102,7 @@ public final class ReplayCheck {
   }
 
   private boolean isComparable(KeyedDigest digest) {
-    return group.forkIfComparable(digest.entry()).equals(OptionalLong.of(digest.fork()));
+    return coreHandle.forkIfComparable(digest.entry()).equals(OptionalLong.of(digest.fork()));
   }
 
   private void update() {

@@ -38,7 +38,7 @@ public final class LightSnapshots {
   private final NodeContext node;
   private final DurableStateMachine<?, ?> stateMachine;
   private final MemberFeatures support;
-  private final StateRefCount users;
+  private final StateRefCount refCount;
 
   /** Members for which this server took a light snapshot before its start. */
   private final Set<NodeId> knownBefore;
@@ -53,7 +53,7 @@ public final class LightSnapshots {
       NodeContext node,
       DurableStateMachine<?, ?> stateMachine,
       MemberFeatures support,
-      StateRefCount users,
+      StateRefCount refCount,
       InitialState start) {
     SnapshotMetadata last = start.snapshot();
     this.knownBefore = last != null && start.isSnapshotLight()
@@ -63,7 +63,7 @@ public final class LightSnapshots {
     this.node = node;
     this.stateMachine = stateMachine;
     this.support = support;
-    this.users = users;
+    this.refCount = refCount;
   }
 
   /** Chooses the kind of a snapshot that is due. Only the applier calls this method. */
@@ -131,7 +131,7 @@ public final class LightSnapshots {
    * data are lost.
    */
   public boolean sync() {
-    if (!users.enter()) {
+    if (!refCount.enter()) {
       return false;
     }
     try {
@@ -142,7 +142,7 @@ public final class LightSnapshots {
       return false;
     } finally {
       Thread.interrupted(); // The snapshot could not be written on an interrupted thread.
-      users.leave();
+      refCount.leave();
     }
   }
 }

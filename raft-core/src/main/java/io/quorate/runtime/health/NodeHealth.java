@@ -38,7 +38,7 @@ public final class NodeHealth {
   /** The words between a reason for not being ready and the progress of a replay. */
   static final String PROGRESS = "; it has applied ";
 
-  private final CoreHandle group;
+  private final CoreHandle coreHandle;
   private final Workers workers;
   private final LeaderMonitor leader;
   private final ServiceMonitor service;
@@ -70,7 +70,7 @@ public final class NodeHealth {
       CatchUpRead catchUp,
       Supplier<@Nullable String> whyServiceFails,
       Supplier<@Nullable KeyTableCapacity> keyRoom) {
-    this.group = node.core();
+    this.coreHandle = node.core();
     this.workers = node.workers();
     this.leader = catchUp.leader();
     this.service = service;
@@ -79,31 +79,32 @@ public final class NodeHealth {
     this.electionTimeout = Durations.nanos(node.config().electionTimeout());
     long patience = PATIENCE * electionTimeout;
     long maxApplyStall = Durations.nanos(node.config().maxApplyStall());
-    this.own = new LocalFindings(group.id(), 2 * patience, maxApplyStall, server::whyUnreachable);
+    this.own =
+        new LocalFindings(coreHandle.id(), 2 * patience, maxApplyStall, server::whyUnreachable);
     this.members = new MemberFindings(patience, server.contacts(), server::whyUnreachable);
     this.oldVersion = oldVersion;
     this.catchUp = catchUp;
     this.whyServiceFails = whyServiceFails;
     this.keyRoom = keyRoom;
-    this.foundIndex = group.status().last().index();
+    this.foundIndex = coreHandle.status().last().index();
   }
 
   /** Returns the present health of this node. */
   public Health check() {
     // Read this first. A server that has just caught up may have learned that it lost its vote.
     boolean mayLackEntries = leader.mayLackEntries();
-    CoreStatus status = group.status();
-    HealthFacts healthFacts = group.healthFacts();
-    DigestVerdicts verdicts = group.verdicts();
-    String noMember = group.whyNoMember();
-    Backlog backlog = group.backlog();
+    CoreStatus status = coreHandle.status();
+    HealthFacts healthFacts = coreHandle.healthFacts();
+    DigestVerdicts verdicts = coreHandle.verdicts();
+    String noMember = coreHandle.whyNoMember();
+    Backlog backlog = coreHandle.backlog();
     ServiceMonitor.Assessment verdict = service.verdict();
     long now = workers.nanoTime();
     List<Finding> findings = new ArrayList<>(members.find(status, healthFacts, verdicts, now));
     if (verdicts.isMarkedDiverged() && status.stopReason() == null) {
       findings.add(0, DivergenceFindings.ofSelf(status.self(), verdicts.own()));
     }
-    Remedy remedy = status.stopReason() == null ? Remedy.NONE : group.remedy();
+    Remedy remedy = status.stopReason() == null ? Remedy.NONE : coreHandle.remedy();
     Finding problem = status.stopReason() != null
         ? own.stopped(status, remedy)
         : own.find(status, healthFacts, noMember, leaderMissingFor(status, noMember), now);
@@ -160,7 +161,7 @@ public final class NodeHealth {
       return leader.missingFor();
     }
     boolean isForming =
-        status.configuration().isEmpty() && !group.view().cluster().isKnown();
+        status.configuration().isEmpty() && !coreHandle.view().cluster().isKnown();
     return isForming ? 0 : leader.missingSinceConfiguration();
   }
 
@@ -188,16 +189,16 @@ public final class NodeHealth {
         findings.add(own.serviceFailed(status, whyNoService));
       }
       Finding time =
-          members.timeAhead(status, healthFacts, group.entryTime() - workers.clockMillis());
+          members.timeAhead(status, healthFacts, coreHandle.entryTime() - workers.clockMillis());
       if (time != null) {
         findings.add(time);
       }
-      long nextTime = Math.max(group.entryTime(), workers.clockMillis());
+      long nextTime = Math.max(coreHandle.entryTime(), workers.clockMillis());
       Finding keys = KeyTableFullFinding.find(status.self(), keyRoom.get(), nextTime);
       if (keys != null) {
         findings.add(keys);
       }
-      Finding version = oldVersion.find(group.id(), status, workers.nanoTime());
+      Finding version = oldVersion.find(coreHandle.id(), status, workers.nanoTime());
       if (version != null) {
         findings.add(version);
       }

@@ -61,19 +61,20 @@ public final class WaitingGroups {
    * @param electionTimeout election timeout of the node in nanoseconds
    * @param hasRunBefore whether an earlier node of the group has left a log, even an empty one
    */
-  public void onStarted(CoreHandle group, long electionTimeout, boolean hasRunBefore) {
-    running.put(group.id(), group);
-    ClusterView view = group.view();
-    boolean hasEntries = group.status().last().index() > 0;
+  public void onStarted(CoreHandle coreHandle, long electionTimeout, boolean hasRunBefore) {
+    running.put(coreHandle.id(), coreHandle);
+    ClusterView view = coreHandle.view();
+    boolean hasEntries = coreHandle.status().last().index() > 0;
     synchronized (this) {
       if (hasEntries) {
         endFirstStart();
       } else if (isFirstStart) {
-        firstGroups.add(group.id());
+        firstGroups.add(coreHandle.id());
       }
       if (view.isNew()) {
         waiting.put(
-            group.id(), new WaitingGroup(view, electionTimeout, hasRunBefore, workers.nanoTime()));
+            coreHandle.id(),
+            new WaitingGroup(view, electionTimeout, hasRunBefore, workers.nanoTime()));
       }
     }
   }

@@ -67,7 +67,7 @@ public final class FollowerCommands {
   /** Number of processes from which those of earlier terms are forgotten. */
   static final int MANY_ORIGINS = 64;
 
-  private final CoreHandle group;
+  private final CoreHandle coreHandle;
   private final MessageSender sender;
   private final UnwrittenBytes unwritten;
   private final long maxUnwritten;
@@ -86,12 +86,12 @@ public final class FollowerCommands {
    *     further commands but urgent ones
    */
   FollowerCommands(
-      CoreHandle group,
+      CoreHandle coreHandle,
       MessageSender sender,
       UnwrittenBytes unwritten,
       long maxUnwritten,
       UrgentCommands urgent) {
-    this.group = group;
+    this.coreHandle = coreHandle;
     this.sender = sender;
     this.unwritten = unwritten;
     this.maxUnwritten = maxUnwritten;
@@ -108,7 +108,7 @@ public final class FollowerCommands {
     if (last == null && message.term() < completeFromTerm) {
       return List.of(); // A refusal could deny commands that are in the log.
     }
-    CoreStatus status = group.status();
+    CoreStatus status = coreHandle.status();
     if (!status.isLeaderFor(message)) {
       answer(message, Result.REFUSED);
       return List.of();
@@ -130,7 +130,7 @@ public final class FollowerCommands {
       return List.of();
     }
     // The sender's callers would wait for this leader. One that lags hands over instead.
-    Backlog backlog = group.backlog();
+    Backlog backlog = coreHandle.backlog();
     if (backlog != null && !backlog.isLagging() && !urgent.isUrgentMessage(message)) {
       refuseOverloaded(message, FollowerRejections.describe(status.self(), backlog));
       return List.of();
@@ -176,7 +176,7 @@ public final class FollowerCommands {
       last.appended = 0;
     }
     if (reason == Refusal.DISK_FULL) {
-      refuseOverloaded(command.message, FollowerRejections.describeFullDisks(group.status()));
+      refuseOverloaded(command.message, FollowerRejections.describeFullDisks(coreHandle.status()));
     } else {
       answer(command.message, Result.REFUSED);
     }
@@ -186,7 +186,7 @@ public final class FollowerCommands {
   private void refuseNonMember(Propose message, CoreStatus status) {
     long removedAt = status.configurationIndex();
     if (removedAt <= status.commitIndex()) {
-      long diskId = group.view().diskId();
+      long diskId = coreHandle.view().diskId();
       sender.send(List.of(WireSentinels.removalNotice(message, message.term(), diskId, removedAt)));
     }
     answer(message, Result.REFUSED);

@@ -61,7 +61,7 @@ public final class Forwarding {
 
   private static final long MAX_MESSAGE_BYTES = 1 << 20;
 
-  private final CoreHandle group;
+  private final CoreHandle coreHandle;
   private final Workers workers;
   private final MessageSender sender;
   private final OpenProposals<?, ?> open;
@@ -83,13 +83,13 @@ public final class Forwarding {
    * @param process random number that tells this process of the server from earlier ones
    */
   Forwarding(
-      CoreHandle group,
+      CoreHandle coreHandle,
       Workers workers,
       MessageSender sender,
       OpenProposals<?, ?> open,
       UrgentCommands urgent,
       int process) {
-    this.group = group;
+    this.coreHandle = coreHandle;
     this.workers = workers;
     this.sender = sender;
     this.open = open;
@@ -128,7 +128,7 @@ public final class Forwarding {
   @Nullable
   Refusal obstacle() {
     return FollowerRejections.toApply(
-        Long.MAX_VALUE, group.status(), group::healthFacts, workers.nanoTime());
+        Long.MAX_VALUE, coreHandle.status(), coreHandle::healthFacts, workers.nanoTime());
   }
 
   /** Returns the bytes of the commands in the chain that the present leader has not answered. */
@@ -143,19 +143,19 @@ public final class Forwarding {
 
   void onLeaderChanged() {
     if (chain.bytes() > 0) {
-      chain.forgetFormerLeaders(group.status());
+      chain.forgetFormerLeaders(coreHandle.status());
     }
   }
 
   /** Returns the failure of a command that no leader has taken. Safe for use by any thread. */
   NotLeaderException notTaken() {
-    CoreStatus status = group.status();
-    return NotLeaderException.ofCommand(status.self(), status.leader(), group.whyNoMember());
+    CoreStatus status = coreHandle.status();
+    return NotLeaderException.ofCommand(status.self(), status.leader(), coreHandle.whyNoMember());
   }
 
   /** Sends proposals to the leader, in as few messages as possible. */
   private void send(List<Proposal> proposals, NodeId leader, ForwardingWindow series) {
-    CoreStatus status = group.status();
+    CoreStatus status = coreHandle.status();
     if (!leader.equals(status.leader())) {
       // An election has begun in the same batch, perhaps in a later term. A former leader might
       // never answer a message of that term, and the next entries would not tell that either.

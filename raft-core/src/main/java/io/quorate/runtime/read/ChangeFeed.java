@@ -28,7 +28,7 @@ import java.util.function.Supplier;
  * is nothing to remember about a reader between two requests.
  */
 public final class ChangeFeed {
-  private final CoreHandle group;
+  private final CoreHandle coreHandle;
   private final Workers.Worker<EntryLoader.Task> loader;
   private final Supplier<SkippedCommands> skipped;
 
@@ -55,10 +55,10 @@ public final class ChangeFeed {
    *     entry
    */
   public ChangeFeed(
-      CoreHandle group,
+      CoreHandle coreHandle,
       Workers.Worker<EntryLoader.Task> loader,
       Supplier<SkippedCommands> skipped) {
-    this.group = group;
+    this.coreHandle = coreHandle;
     this.loader = loader;
     this.skipped = skipped;
   }
@@ -129,7 +129,7 @@ public final class ChangeFeed {
         waiting.computeIfAbsent(from, index -> new ArrayList<>()).addAll(requests);
       } else if (!requests.isEmpty()) {
         isReading = loader.post(new ChangeFeedReader(
-            group, from, last, core.versionAt(from), left, requests, overdraft));
+            coreHandle, from, last, core.versionAt(from), left, requests, overdraft));
       }
     }
   }

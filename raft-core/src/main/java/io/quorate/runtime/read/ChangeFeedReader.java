@@ -30,7 +30,7 @@ import java.util.concurrent.Semaphore;
  * @param overdraft permit for an answer to exceed the budget of its request
  */
 public record ChangeFeedReader(
-    CoreHandle group,
+    CoreHandle coreHandle,
     long from,
     long last,
     int version,
@@ -61,14 +61,14 @@ public record ChangeFeedReader(
     List<LogEntry> entries;
     try {
       long through = Math.min(last, from + MAX_ENTRIES - 1);
-      entries = storage.entries(group.id(), from, through, MAX_BYTES);
+      entries = storage.entries(coreHandle.id(), from, through, MAX_BYTES);
     } catch (IllegalArgumentException e) {
-      long first = group.status().base().index() + 1;
+      long first = coreHandle.status().base().index() + 1;
       if (from >= first) {
         throw new NodeFailure("the log does not contain the applied entry " + from, e);
       }
       requests.forEach(request -> request.refuse(new CompactedException(first)));
-      group.post(new Done(List.of(), 0));
+      coreHandle.post(new Done(List.of(), 0));
       return;
     } catch (Throwable e) {
       throw new NodeFailure("reading the log from index " + from + " failed", e);
@@ -81,12 +81,12 @@ public record ChangeFeedReader(
     List<Entry<Bytes>> commands = appliedCommands(entries);
     if (commands.isEmpty()) {
       requests.forEach(request -> request.moveTo(next));
-      group.post(new Done(requests, 0));
+      coreHandle.post(new Done(requests, 0));
       return;
     }
     long bytes = LogEntry.weight(entries);
     requests.forEach(request -> request.answer(commands, bytes, next, overdraft));
-    group.post(new Done(List.of(), requests.size() * bytes));
+    coreHandle.post(new Done(List.of(), requests.size() * bytes));
   }
 
   private List<Entry<Bytes>> appliedCommands(List<LogEntry> entries) {

@@ -121,7 +121,7 @@ public final class PendingRead<T> extends PendingRequest<T> implements ReadReque
    * @return whether the read has ended. If not, the lease expired before the answer was ready, and
    *     a quorum must confirm the read
    */
-  public boolean run(Workers workers, StateRefCount users, Runnable afterQuery) {
+  public boolean run(Workers workers, StateRefCount refCount, Runnable afterQuery) {
     Supplier<T> open = query;
     if (open == null || isEnded()) {
       afterQuery.run();
@@ -130,7 +130,7 @@ public final class PendingRead<T> extends PendingRequest<T> implements ReadReque
     try {
       T answer;
       try {
-        answer = RunningQuery.run(open, () -> isInTheWay(users));
+        answer = RunningQuery.run(open, () -> isInTheWay(refCount));
       } finally {
         afterQuery.run();
       }
@@ -150,8 +150,8 @@ public final class PendingRead<T> extends PendingRequest<T> implements ReadReque
   }
 
   /** Returns whether nobody needs the answer, while the end, a restore or commands wait for it. */
-  private boolean isInTheWay(StateRefCount users) {
-    return users.isClosed() || (isEnded() && (executor == null || users.isExcluded()));
+  private boolean isInTheWay(StateRefCount refCount) {
+    return refCount.isClosed() || (isEnded() && (executor == null || refCount.isExcluded()));
   }
 
   @Override

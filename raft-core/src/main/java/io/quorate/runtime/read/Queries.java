@@ -11,11 +11,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /** Runs the queries of reads for which the state is new enough. */
 public final class Queries {
   private final NodeContext node;
-  private final StateRefCount users;
+  private final StateRefCount refCount;
 
-  public Queries(NodeContext node, StateRefCount users) {
+  public Queries(NodeContext node, StateRefCount refCount) {
     this.node = node;
-    this.users = users;
+    this.refCount = refCount;
   }
 
   /** Runs a query, or passes it to its executor. Only the applier calls this method. */
@@ -45,8 +45,8 @@ public final class Queries {
 
   /** Uses the state only from now on, so that a long queue of the executor holds nothing back. */
   private void runBeside(PendingRead<?> read) {
-    if (users.enter()) {
-      run(read, users::leave);
+    if (refCount.enter()) {
+      run(read, refCount::leave);
       return;
     }
     read.setAtExecutor(false);
@@ -59,7 +59,7 @@ public final class Queries {
   private void run(PendingRead<?> read, Runnable afterQuery) {
     read.leavePlace();
     // If the lease expired before the answer was ready, a quorum must confirm the read.
-    if (!read.run(node.workers(), users, afterQuery) && !node.loop().post(read)) {
+    if (!read.run(node.workers(), refCount, afterQuery) && !node.loop().post(read)) {
       read.fail(read.stopped("closed"));
     }
   }

@@ -22,7 +22,7 @@ public final class QueuedReads {
   private static final int CHECKS_PER_STALL = 10;
   private static final long MIN_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-  private final CoreHandle group;
+  private final CoreHandle coreHandle;
   private final RequestTracker requests;
   private final Supplier<CompletableFuture<Void>> markers;
   private final long interval;
@@ -40,7 +40,7 @@ public final class QueuedReads {
    */
   public QueuedReads(
       NodeContext node, RequestTracker requests, Supplier<CompletableFuture<Void>> markers) {
-    this.group = node.core();
+    this.coreHandle = node.core();
     this.requests = requests;
     this.markers = markers;
     this.interval = Math.max(
@@ -67,8 +67,8 @@ public final class QueuedReads {
     if (reported.isDone()
         && requests.isAnyOpen(each -> each instanceof PendingRead<?> read && read.isInQueue())) {
       // Both inputs take the queue of the loop, so that none overtakes that of an earlier marker.
-      group.tell(new Input.ReadsQueued(true));
-      reported = markers.get().thenRun(() -> group.tell(new Input.ReadsQueued(false)));
+      coreHandle.tell(new Input.ReadsQueued(true));
+      reported = markers.get().thenRun(() -> coreHandle.tell(new Input.ReadsQueued(false)));
     }
   }
 }

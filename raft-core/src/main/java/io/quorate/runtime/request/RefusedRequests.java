@@ -45,7 +45,7 @@ public final class RefusedRequests {
     }
   }
 
-  private final CoreHandle group;
+  private final CoreHandle coreHandle;
   private final Workers workers;
   private final CallbackExecutor callbacks;
   private final Queue soon = new Queue(10);
@@ -60,8 +60,8 @@ public final class RefusedRequests {
 
   private long overloadTerm = -1;
 
-  public RefusedRequests(CoreHandle group, Workers workers, CallbackExecutor callbacks) {
-    this.group = group;
+  public RefusedRequests(CoreHandle coreHandle, Workers workers, CallbackExecutor callbacks) {
+    this.coreHandle = coreHandle;
     this.workers = workers;
     this.callbacks = callbacks;
   }
@@ -75,7 +75,7 @@ public final class RefusedRequests {
   public void onRefused(PendingRequest<?> request, Refusal reason) {
     switch (reason) {
       case NOT_LEADER, TRANSFERRING -> {
-        if (group.isRemoved()) {
+        if (coreHandle.isRemoved()) {
           callbacks.fail(request, request.removed());
         } else {
           add(request);
@@ -86,10 +86,11 @@ public final class RefusedRequests {
         callbacks.fail(
             request,
             new OverloadedException(
-                "the state machine of " + group.status().self() + " makes no progress"));
+                "the state machine of " + coreHandle.status().self() + " makes no progress"));
       case DISK_FULL ->
         callbacks.fail(
-            request, new OverloadedException(FollowerRejections.describeFullDisks(group.status())));
+            request,
+            new OverloadedException(FollowerRejections.describeFullDisks(coreHandle.status())));
       case STOPPED -> callbacks.fail(request, request.stopped(stopReason));
     }
   }
@@ -104,14 +105,14 @@ public final class RefusedRequests {
     if (!(request instanceof Proposal)) {
       return "too many requests wait for the leader";
     }
-    return overloadTerm == group.status().term()
+    return overloadTerm == coreHandle.status().term()
         ? overload
         : "too many requests wait for the leader, or servers cannot store entries";
   }
 
   /** Returns whether no request waits for a leader, because the cluster has removed this server. */
   public boolean isRemoved() {
-    return group.isRemoved();
+    return coreHandle.isRemoved();
   }
 
   public void add(PendingRequest<?> request) {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class LeaderServiceRegistry implements NodeObserver {
   private static final long NONE = Long.MAX_VALUE;
 
-  private final CoreHandle group;
+  private final CoreHandle coreHandle;
   private final Workers workers;
   private final CallbackExecutor callbacks;
 
@@ -40,8 +40,8 @@ public final class LeaderServiceRegistry implements NodeObserver {
   private long runningTerm;
   private boolean closed;
 
-  public LeaderServiceRegistry(CoreHandle group, Workers workers, CallbackExecutor callbacks) {
-    this.group = group;
+  public LeaderServiceRegistry(CoreHandle coreHandle, Workers workers, CallbackExecutor callbacks) {
+    this.coreHandle = coreHandle;
     this.workers = workers;
     this.callbacks = callbacks;
   }
@@ -69,7 +69,7 @@ public final class LeaderServiceRegistry implements NodeObserver {
         runIn(0);
         // This server appends to its log alone as long as it leads. So once it has applied its
         // present log, it has applied the first entry of its term.
-        awaited = term == 0 ? NONE : group.status().last().index();
+        awaited = term == 0 ? NONE : coreHandle.status().last().index();
       }
     } else if (event instanceof NodeEvent.Failed) {
       ledTerm = 0;
@@ -88,7 +88,7 @@ public final class LeaderServiceRegistry implements NodeObserver {
 
   private void onFailed() {
     hasRetries = true;
-    group.post(new LoopTask.Wake());
+    coreHandle.post(new LoopTask.Wake());
   }
 
   /** Repeats the failed starts whose pauses have ended. Returns the time of the next call. */

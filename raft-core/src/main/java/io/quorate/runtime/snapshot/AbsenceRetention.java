@@ -21,7 +21,7 @@ public final class AbsenceRetention {
   /** Time that a follower allows a returned member to catch up. */
   private static final long CATCH_UP_NANOS = 10 * REVIEW_NANOS;
 
-  private final CoreHandle group;
+  private final CoreHandle coreHandle;
   private final SnapshotParts snapshots;
   private final LightSnapshots light;
 
@@ -30,20 +30,20 @@ public final class AbsenceRetention {
 
   private long awaitedUntil = Long.MIN_VALUE;
 
-  public AbsenceRetention(CoreHandle group, SnapshotParts snapshots, LightSnapshots light) {
-    this.group = group;
+  public AbsenceRetention(CoreHandle coreHandle, SnapshotParts snapshots, LightSnapshots light) {
+    this.coreHandle = coreHandle;
     this.snapshots = snapshots;
     this.light = light;
   }
 
   /** Returns whether the snapshot waits. It is overdue by these bytes, or negative if it cannot. */
   public boolean postpones(long overdueBytes, long now) {
-    boolean isWanted = overdueBytes >= 0 && isAwaited(group.status(), now);
+    boolean isWanted = overdueBytes >= 0 && isAwaited(coreHandle.status(), now);
     return snapshots.retainLog(isWanted ? overdueBytes + 1 : 0);
   }
 
   public void onCompaction() {
-    abandoned = group.status().configuration().members().stream()
+    abandoned = coreHandle.status().configuration().members().stream()
         .filter(light::isAbsent)
         .toList();
   }

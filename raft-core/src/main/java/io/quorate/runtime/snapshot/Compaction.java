@@ -20,7 +20,7 @@ public final class Compaction {
   /** Some consecutive applied entries. */
   private record Run(long firstIndex, long lastIndex, long bytes) {}
 
-  private final CoreHandle group;
+  private final CoreHandle coreHandle;
   private final SnapshotPolicy policy;
 
   /**
@@ -36,8 +36,8 @@ public final class Compaction {
 
   private long knownBytes;
 
-  Compaction(CoreHandle group, SnapshotPolicy policy) {
-    this.group = group;
+  Compaction(CoreHandle coreHandle, SnapshotPolicy policy) {
+    this.coreHandle = coreHandle;
     this.policy = policy;
   }
 
@@ -86,17 +86,17 @@ public final class Compaction {
 
   /** Reports a durable snapshot to the core. */
   void onCreated(SnapshotMetadata snapshot, boolean isLight) {
-    group.tell(new Input.SnapshotCreated(snapshot, isLight));
+    coreHandle.tell(new Input.SnapshotCreated(snapshot, isLight));
   }
 
   /** Does the same for a {@link KeptCapture}. */
   void onKept(SnapshotMetadata snapshot) {
-    group.tell(new Input.SnapshotKept(snapshot));
+    coreHandle.tell(new Input.SnapshotKept(snapshot));
   }
 
   /** Removes the entries that the reported snapshot of this index replaces. */
   public void compactBefore(long index) {
-    group.tell(new Input.Compact(lastReplaced(index)));
+    coreHandle.tell(new Input.Compact(lastReplaced(index)));
   }
 
   /** Returns the last entry that a snapshot of this index replaces, or at most 0 for none. */

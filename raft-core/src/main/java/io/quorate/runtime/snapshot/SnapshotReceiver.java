@@ -66,7 +66,7 @@ final class SnapshotReceiver {
   private final SnapshotSpace space;
   private final MessageSender sender;
   private final NodeId self;
-  private final CoreHandle group;
+  private final CoreHandle coreHandle;
   private final Compaction compaction;
   private final @Nullable SnapshotRetention oldSnapshots;
   private final LogLimit failures = new LogLimit();
@@ -98,7 +98,7 @@ final class SnapshotReceiver {
     this.space = space;
     this.sender = node.sender();
     this.self = node.self();
-    this.group = node.core();
+    this.coreHandle = node.core();
     this.compaction = compaction;
     this.oldSnapshots = oldSnapshots;
   }
@@ -156,7 +156,7 @@ final class SnapshotReceiver {
 
   private Use useOf(SnapshotChunk chunk) {
     EntryId last = chunk.install().snapshot().lastIncluded();
-    CoreStatus status = group.status();
+    CoreStatus status = coreHandle.status();
     boolean isOtherLog = !chunk.log().equals(status.log());
     if (isOtherLog || (!chunk.shared() && chunk.term() < status.term())) {
       return Use.REFUSE;
@@ -172,7 +172,9 @@ final class SnapshotReceiver {
     }
     // The sender need not be the leader, so the snapshot is right only if this server knows that
     // its last entry is committed. And no snapshot is removed until the newest one is applied.
-    return group.hasCommitted(last) && newest <= status.lastApplied() ? Use.RECEIVE : Use.REFUSE;
+    return coreHandle.hasCommitted(last) && newest <= status.lastApplied()
+        ? Use.RECEIVE
+        : Use.REFUSE;
   }
 
   private void receive(SnapshotChunk chunk, SnapshotStore into, long now) throws IOException {
@@ -218,7 +220,8 @@ final class SnapshotReceiver {
     if (oldSnapshots != null) {
       oldSnapshots.remove();
     }
-    LOG.info("received the snapshot of {} in {}", install.snapshot().lastIncluded(), group.id());
+    LOG.info(
+        "received the snapshot of {} in {}", install.snapshot().lastIncluded(), coreHandle.id());
     complete(chunk);
   }
 
@@ -246,7 +249,7 @@ final class SnapshotReceiver {
     if (chunk.shared()) {
       compaction.onSnapshot(chunk.install().snapshot());
     } else {
-      group.tell(new Input.Received(chunk.install()));
+      coreHandle.tell(new Input.Received(chunk.install()));
     }
   }
 

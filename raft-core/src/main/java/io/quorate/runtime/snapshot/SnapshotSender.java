@@ -52,7 +52,7 @@ final class SnapshotSender {
   private final SnapshotSource source;
   private final SnapshotPolicy policy;
   private final MessageSender sender;
-  private final CoreHandle group;
+  private final CoreHandle coreHandle;
   private final QuorumMonitor quorum;
   private final FirstSnapshots first;
   private final Workers.Worker<ApplierTask> applier;
@@ -70,7 +70,7 @@ final class SnapshotSender {
       SnapshotSource source,
       RaftConfig config,
       MessageSender sender,
-      CoreHandle group,
+      CoreHandle coreHandle,
       Workers.Worker<ApplierTask> applier,
       Set<StoredSnapshot> sending,
       Compaction compaction,
@@ -79,9 +79,9 @@ final class SnapshotSender {
     this.policy = config.snapshots();
     this.quorum = new QuorumMonitor(Durations.nanos(config.electionTimeout()));
     this.first = new FirstSnapshots(
-        group, Durations.nanos(config.electionTimeout()), compaction::lastReplaced);
+        coreHandle, Durations.nanos(config.electionTimeout()), compaction::lastReplaced);
     this.sender = sender;
-    this.group = group;
+    this.coreHandle = coreHandle;
     this.applier = applier;
     this.sending = sending;
     this.compaction = compaction;
@@ -102,7 +102,7 @@ final class SnapshotSender {
           "sending {} the snapshot of {} in {}, {} bytes",
           to,
           newest.metadata().lastIncluded(),
-          group.id(),
+          coreHandle.id(),
           newest.size());
       InstallSnapshot install = new InstallSnapshot(
           message.log(), message.from(), to, message.term(), message.session(), newest.metadata());
@@ -114,7 +114,7 @@ final class SnapshotSender {
       Failures.log(LOG, "there is no snapshot for " + to, e);
       first.onFailed(to, Failures.describe(e), now);
       // This repeats with each heartbeat, so it must not double the pause before a transfer.
-      group.tell(new Input.SnapshotFailed(to, message.session()));
+      coreHandle.tell(new Input.SnapshotFailed(to, message.session()));
     }
   }
 
@@ -123,7 +123,7 @@ final class SnapshotSender {
    * has not installed yet.
    */
   private StoredSnapshot newest(long atLeast) throws IOException {
-    long known = group.status().snapshot().index();
+    long known = coreHandle.status().snapshot().index();
     return source
         .find(snapshot -> {
           long index = snapshot.metadata().lastIncluded().index();
@@ -135,10 +135,10 @@ final class SnapshotSender {
 
   /** Starts to send a snapshot of this server's own state machine to all other members. */
   void share(StoredSnapshot snapshot, long now) {
-    if (!group.verdicts().mayShare()) {
+    if (!coreHandle.verdicts().mayShare()) {
       return;
     }
-    CoreStatus status = group.status();
+    CoreStatus status = coreHandle.status();
     for (NodeId member : status.configuration().members()) {
       OutgoingSnapshot stream = streams.get(member);
       if (!member.equals(status.self()) && (stream == null || stream.shared)) {
@@ -205,8 +205,8 @@ final class SnapshotSender {
         return;
       }
     }
-    if (stream.onReceived(received, now, () -> quorum.isShort(group.status(), now))) {
-      group.tell(new Input.SnapshotProgress(
+    if (stream.onReceived(received, now, () -> quorum.isShort(coreHandle.status(), now))) {
+      coreHandle.tell(new Input.SnapshotProgress(
           from, stream.install.session(), received, stream.snapshot.size()));
     }
   }
@@ -214,7 +214,7 @@ final class SnapshotSender {
   /** Sends the chunks that are due. Returns the time of the next one. */
   long onTime(long now) {
     long next = reviewPauses(now);
-    boolean isWithheld = !streams.isEmpty() && group.verdicts().withheld();
+    boolean isWithheld = !streams.isEmpty() && coreHandle.verdicts().withheld();
     for (OutgoingSnapshot stream : new ArrayList<>(streams.values())) {
       if (isWithheld) {
         fail(stream, "the state of this server differs from that of others", now);
@@ -254,7 +254,7 @@ final class SnapshotSender {
         continue;
       }
       if (now - stream.reviewAt >= 0) {
-        if (quorum.isShort(group.status(), now)) {
+        if (quorum.isShort(coreHandle.status(), now)) {
           each.setValue(stream(stream.install, stream.snapshot, false, now));
           continue;
         }
@@ -318,7 +318,7 @@ final class SnapshotSender {
     LOG.warn(
         "the snapshot of {} in {} did not reach {}: {}",
         stream.snapshot.metadata().lastIncluded(),
-        group.id(),
+        coreHandle.id(),
         to,
         reason);
     end(to);
@@ -331,7 +331,7 @@ final class SnapshotSender {
       verify(stream.snapshot);
     }
     if (!stream.shared) {
-      group.tell(new Input.SnapshotFailed(to, stream.install.session()));
+      coreHandle.tell(new Input.SnapshotFailed(to, stream.install.session()));
     }
   }
 

@@ -90,7 +90,7 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
   private final SnapshotRetention oldSnapshots;
   private final CaptureKeeper keeper;
   private final Compaction compaction;
-  private final CoreHandle group;
+  private final CoreHandle coreHandle;
   private final CallbackExecutor callbacks;
   private final NodeObserver observer;
   private final SnapshotMeter meter;
@@ -124,7 +124,7 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
     this.oldSnapshots = target.oldSnapshots;
     this.keeper = target.keeper;
     this.compaction = compaction;
-    this.group = node.core();
+    this.coreHandle = node.core();
     this.callbacks = callbacks;
     this.observer = observer;
     this.meter = meter;
@@ -168,14 +168,14 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
   private void writeLast(Last light) {
     try {
       // The earlier capture may have been written after all, and have a copy of the same state.
-      SnapshotMetadata described = group.snapshotAt(light.task.index);
+      SnapshotMetadata described = coreHandle.snapshotAt(light.task.index);
       if (described != null
-          && store.list(group.id()).stream()
+          && store.list(coreHandle.id()).stream()
               .noneMatch(stored -> stored.metadata().at(described.time()).equals(described))) {
         write(light.task, new AtomicReference<>(), () -> closing);
       }
     } catch (Throwable e) {
-      Failures.log(LOG, "the last snapshot of " + group.id() + " could not be written", e);
+      Failures.log(LOG, "the last snapshot of " + coreHandle.id() + " could not be written", e);
     } finally {
       light.ended.complete(null);
     }
@@ -219,7 +219,8 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
     } catch (Throwable e) {
       Failures.log(
           LOG,
-          "the snapshot of " + group.id() + " at index " + task.index + " could not be written",
+          "the snapshot of " + coreHandle.id() + " at index " + task.index
+              + " could not be written",
           e);
       meter.onFailed(Failures.describe(e));
       fail(task, "it could not be written: " + Failures.describe(e));
@@ -241,12 +242,12 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
       fail(task, "the state could not be synced");
       return false;
     }
-    SnapshotMetadata described = group.snapshotAt(task.index);
+    SnapshotMetadata described = coreHandle.snapshotAt(task.index);
     if (described == null) {
       fail(task, "a newer snapshot of the leader replaced it");
       return false;
     }
-    SnapshotMetadata metadata = withKnownTime(store.list(group.id()), described);
+    SnapshotMetadata metadata = withKnownTime(store.list(coreHandle.id()), described);
     meter.begin();
     Capture capture = task.capture;
     KeptCapture kept = null;
@@ -298,7 +299,7 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
 
   private boolean hasCopyAt(long index) {
     try {
-      return new SnapshotSource(store, group.id(), List::of)
+      return new SnapshotSource(store, coreHandle.id(), List::of)
           .find(stored -> stored.metadata().lastIncluded().index() == index)
           .isPresent();
     } catch (IOException unreadable) {
@@ -325,7 +326,7 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
       @Nullable Capture capture,
       BooleanSupplier isAborted)
       throws IOException {
-    SnapshotSink sink = store.create(group.id(), metadata);
+    SnapshotSink sink = store.create(coreHandle.id(), metadata);
     try {
       SnapshotOutput out =
           new SnapshotOutput(new BufferedOutputStream(pace.capture(sink), 1 << 16), isAborted);

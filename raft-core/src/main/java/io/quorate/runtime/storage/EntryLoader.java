@@ -49,7 +49,7 @@ public final class EntryLoader implements Workers.Handler<EntryLoader.Task> {
 
   /** A task that reads the log of one group. */
   public interface Task {
-    CoreHandle group();
+    CoreHandle coreHandle();
 
     Lane lane();
 
@@ -135,7 +135,7 @@ public final class EntryLoader implements Workers.Handler<EntryLoader.Task> {
       task.run(storage);
     } catch (NodeFailure e) {
       if (!FileDescriptors.isLack(e)) {
-        task.group().stop(e);
+        task.coreHandle().stop(e);
         return;
       }
       if (postponed.isEmpty()) {
@@ -147,7 +147,7 @@ public final class EntryLoader implements Workers.Handler<EntryLoader.Task> {
   }
 
   /** A request of the core. */
-  public record ForCore(CoreHandle group, LoadEntries load) implements Task {
+  public record ForCore(CoreHandle coreHandle, LoadEntries load) implements Task {
     @Override
     public Lane lane() {
       return load.isForOthers() ? Lane.CATCH_UP : Lane.ofOwn(load.from(), load.through());
@@ -155,13 +155,13 @@ public final class EntryLoader implements Workers.Handler<EntryLoader.Task> {
 
     @Override
     public void run(LogStorage storage) throws NodeFailure {
-      group.tell(read(storage));
+      coreHandle.tell(read(storage));
     }
 
     private Input read(LogStorage storage) throws NodeFailure {
       try {
         List<LogEntry> entries =
-            storage.entries(group.id(), load.from(), load.through(), load.maxBytes());
+            storage.entries(coreHandle.id(), load.from(), load.through(), load.maxBytes());
         return new Input.EntriesLoaded(load.request(), entries);
       } catch (IllegalArgumentException e) {
         // The log no longer contains these entries. Only the core knows whether that is an error.

@@ -34,7 +34,7 @@ final class LogWriteWorker implements Workers.Handler<LogWriteWorker.Task> {
   sealed interface Task permits Write, BatchNote, Closed, Barrier {}
 
   /** A write of one group. */
-  record Write(CoreHandle group, Persist persist, Urgency urgency, boolean guardsFailures)
+  record Write(CoreHandle coreHandle, Persist persist, Urgency urgency, boolean guardsFailures)
       implements Task {}
 
   /** The failed batch that the next start of a group must know. */
@@ -135,9 +135,9 @@ final class LogWriteWorker implements Workers.Handler<LogWriteWorker.Task> {
       Persist persist = write.persist;
       HardState hardState = persist.hardState();
       if (!persist.isBarrier()) {
-        leftOut.onWrite(write.group.id(), hardState, write.guardsFailures);
+        leftOut.onWrite(write.coreHandle.id(), hardState, write.guardsFailures);
         batch.add(new LogWrite(
-            write.group.id(),
+            write.coreHandle.id(),
             hardState,
             persist.base(),
             persist.truncateFrom(),
@@ -198,21 +198,21 @@ final class LogWriteWorker implements Workers.Handler<LogWriteWorker.Task> {
     for (int i = 0; i < writes.size(); i++) {
       Write write = writes.get(i);
       most = write.urgency.compareTo(most) > 0 ? write.urgency : most;
-      if (i + 1 == writes.size() || writes.get(i + 1).group != write.group) {
-        report(write.group, new Input.Persisted(write.persist.sequence()), most, tick);
+      if (i + 1 == writes.size() || writes.get(i + 1).coreHandle != write.coreHandle) {
+        report(write.coreHandle, new Input.Persisted(write.persist.sequence()), most, tick);
         most = Urgency.NEXT_TICK;
       }
     }
   }
 
-  private static void report(CoreHandle group, Input report, Urgency urgency, long tick) {
-    if (urgency != Urgency.ALWAYS && group.diskReports().putOff(report)) {
+  private static void report(CoreHandle coreHandle, Input report, Urgency urgency, long tick) {
+    if (urgency != Urgency.ALWAYS && coreHandle.diskReports().putOff(report)) {
       return;
     }
     if (urgency == Urgency.NEXT_TICK) {
-      group.tellLazily(report, tick);
+      coreHandle.tellLazily(report, tick);
     } else {
-      group.tell(report);
+      coreHandle.tell(report);
     }
   }
 }

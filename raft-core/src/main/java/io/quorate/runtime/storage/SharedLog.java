@@ -99,8 +99,8 @@ public final class SharedLog {
    * @param guardsFailures whether the group needs the fact of {@link FailedCommandListWriter}
    */
   public void write(
-      CoreHandle group, Effect.Persist persist, Urgency urgency, boolean guardsFailures) {
-    writer.post(new LogWriteWorker.Write(group, persist, urgency, guardsFailures));
+      CoreHandle coreHandle, Effect.Persist persist, Urgency urgency, boolean guardsFailures) {
+    writer.post(new LogWriteWorker.Write(coreHandle, persist, urgency, guardsFailures));
   }
 
   /** Writes for a node that starts, and waits until the write is durable. */

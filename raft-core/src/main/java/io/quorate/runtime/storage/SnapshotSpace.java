@@ -16,7 +16,7 @@ public final class SnapshotSpace {
   private static final long LAPSE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   private final FullDiskSnapshotBudget room;
-  private final CoreHandle group;
+  private final CoreHandle coreHandle;
   private final Workers workers;
   private final boolean isWitness;
   private final boolean hasDatabase;
@@ -24,7 +24,7 @@ public final class SnapshotSpace {
   public SnapshotSpace(
       FullDiskSnapshotBudget room, NodeContext node, boolean isWitness, boolean hasDatabase) {
     this.room = room;
-    this.group = node.core();
+    this.coreHandle = node.core();
     this.workers = node.workers();
     this.isWitness = isWitness;
     this.hasDatabase = hasDatabase;
@@ -41,7 +41,7 @@ public final class SnapshotSpace {
     if (isWitness || chunk.shared()) {
       return;
     }
-    CoreStatus before = group.status();
+    CoreStatus before = coreHandle.status();
     if (!before.diskFull()) {
       return;
     }
@@ -52,15 +52,17 @@ public final class SnapshotSpace {
     long rest = chunk.size() - stored;
     long index = chunk.install().snapshot().lastIncluded().index();
     long lapsesAt = workers.nanoTime() + LAPSE_NANOS;
-    room.claim(group.id(), hasDatabase ? rest + chunk.size() : rest, store.usableBytes(), () -> {
-      CoreStatus status = group.status();
-      boolean isRestoring = status.snapshot().index() >= index && status.stopReason() == null;
-      return status.lastApplied() >= index || (!isRestoring && workers.nanoTime() - lapsesAt >= 0);
-    });
+    room.claim(
+        coreHandle.id(), hasDatabase ? rest + chunk.size() : rest, store.usableBytes(), () -> {
+          CoreStatus status = coreHandle.status();
+          boolean isRestoring = status.snapshot().index() >= index && status.stopReason() == null;
+          return status.lastApplied() >= index
+              || (!isRestoring && workers.nanoTime() - lapsesAt >= 0);
+        });
   }
 
   /** Ends the claim, because the node is closed. */
   public void release() {
-    room.release(group.id());
+    room.release(coreHandle.id());
   }
 }

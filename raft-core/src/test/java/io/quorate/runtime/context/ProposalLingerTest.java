@@ -22,7 +22,7 @@ class ProposalLingerTest {
   private final Workers workers = new ThreadWorkers("test");
   private final long now = workers.nanoTime() + Duration.ofHours(1).toNanos();
   private final Workers.Worker<LoopTask> loop = workers.quickWorker("loop");
-  private final ProposalLinger callers = new ProposalLinger(loop);
+  private final ProposalLinger linger = new ProposalLinger(loop);
   private final List<Integer> batches = new ArrayList<>();
 
   ProposalLingerTest() {
@@ -36,7 +36,7 @@ class ProposalLingerTest {
 
   private void post(int commands, long time) {
     for (int i = 0; i < commands; i++) {
-      workers.carry(() -> assertThat(callers.post(TASK, time)).isTrue());
+      workers.carry(() -> assertThat(linger.post(TASK, time)).isTrue());
     }
   }
 
@@ -47,7 +47,7 @@ class ProposalLingerTest {
 
   @Test
   void theLastCallerWakesTheLoopForAll() {
-    callers.expect(3, now);
+    linger.expect(3, now);
     post(4, now);
 
     assertThat(batches).containsExactly(3, 1);
@@ -55,9 +55,9 @@ class ProposalLingerTest {
 
   @Test
   void callersOfTwoBatchesInARowWaitForEachOther() {
-    callers.expect(3, now);
+    linger.expect(3, now);
     post(1, now);
-    callers.expect(2, now);
+    linger.expect(2, now);
     post(4, now);
 
     assertThat(batches).containsExactly(5);
@@ -65,9 +65,9 @@ class ProposalLingerTest {
 
   @Test
   void callersThatDidNotReturnInTimeAreForgotten() {
-    callers.expect(3, now);
+    linger.expect(3, now);
     long later = now + 2 * LINGER_NANOS;
-    callers.expect(2, later);
+    linger.expect(2, later);
     post(2, later);
 
     assertThat(batches).containsExactly(2);
@@ -75,16 +75,16 @@ class ProposalLingerTest {
 
   @Test
   void aSingleCallerNeverWaits() {
-    callers.expect(1, now);
+    linger.expect(1, now);
 
-    assertThat(callers.postIfAwaiting(TASK, now)).isFalse();
+    assertThat(linger.postIfAwaiting(TASK, now)).isFalse();
     post(1, now);
     assertThat(batches).containsExactly(1);
   }
 
   @Test
   void aLateCallerDoesNotWait() {
-    callers.expect(3, now);
+    linger.expect(3, now);
     post(1, now + LINGER_NANOS + 3 * ProposalLinger.NANOS_PER_CALLER);
 
     assertThat(batches).containsExactly(1);
@@ -92,7 +92,7 @@ class ProposalLingerTest {
 
   @Test
   void manyCommandsDoNotWaitForTheRest() {
-    callers.expect(1000, now);
+    linger.expect(1000, now);
     post(MAX_AWAITED, now);
 
     assertThat(batches).containsExactly(MAX_AWAITED);
@@ -100,11 +100,11 @@ class ProposalLingerTest {
 
   @Test
   void aReportWaitsOnlyWhileACallerIsMissing() {
-    callers.expect(2, now);
-    assertThat(callers.postIfAwaiting(TASK, now)).isTrue();
+    linger.expect(2, now);
+    assertThat(linger.postIfAwaiting(TASK, now)).isTrue();
     post(2, now);
 
-    assertThat(callers.postIfAwaiting(TASK, now)).isFalse();
+    assertThat(linger.postIfAwaiting(TASK, now)).isFalse();
     assertThat(batches).containsExactly(3);
   }
 

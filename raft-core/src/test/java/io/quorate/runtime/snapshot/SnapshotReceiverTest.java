@@ -77,12 +77,12 @@ class SnapshotReceiverTest {
             new HardState(1, null, 9), metadata(0), 9, List.of(new EntryId(1, 1)), List.of())),
         new SplittableRandom(1),
         0);
-    CoreHandle group = new CoreHandle(GroupId.FIRST, core, loop);
+    CoreHandle coreHandle = new CoreHandle(GroupId.FIRST, core, loop);
     NodeContext node = new NodeContext(
         A,
         RaftConfig.DEFAULT,
         workers,
-        group,
+        coreHandle,
         new MessageSender(transport, workers),
         loop,
         workers.worker("apply"));
@@ -91,16 +91,16 @@ class SnapshotReceiverTest {
         MemorySnapshotStore.open(new MemorySnapshotDisk()),
         new NodePace(new BackgroundPace(workers, log, this::spareBytesSlowly)),
         new SnapshotSpace(new FullDiskSnapshotBudget(), node, false, false),
-        new Compaction(group, SnapshotPolicy.DEFAULT),
+        new Compaction(coreHandle, SnapshotPolicy.DEFAULT),
         null);
     SnapshotSender sender = new SnapshotSender(
-        new SnapshotSource(null, group.id(), List::of),
+        new SnapshotSource(null, coreHandle.id(), List::of),
         RaftConfig.DEFAULT,
         node.sender(),
-        group,
+        coreHandle,
         node.applier(),
         new HashSet<>(),
-        new Compaction(group, SnapshotPolicy.DEFAULT),
+        new Compaction(coreHandle, SnapshotPolicy.DEFAULT),
         new OutgoingSnapshot.Budget(new ByteBudget(1 << 30), new SnapshotTraffic()));
     transfers = new SnapshotTransfers(sender, receiver, new ByteBudget(1 << 30), workers);
   }

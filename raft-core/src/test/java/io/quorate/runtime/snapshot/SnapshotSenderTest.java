@@ -78,15 +78,15 @@ class SnapshotSenderTest {
             new RecoveredLog(new HardState(1, null, 5), METADATA, 5, List.of(), List.of())),
         new SplittableRandom(1),
         0);
-    CoreHandle group = new CoreHandle(GroupId.FIRST, core, loop);
+    CoreHandle coreHandle = new CoreHandle(GroupId.FIRST, core, loop);
     sender = new SnapshotSender(
         new SnapshotSource(store, GroupId.FIRST, List::of),
         RaftConfig.DEFAULT,
         new MessageSender(transport, workers),
-        group,
+        coreHandle,
         applier,
         new HashSet<>(),
-        new Compaction(group, RaftConfig.DEFAULT.snapshots()),
+        new Compaction(coreHandle, RaftConfig.DEFAULT.snapshots()),
         new OutgoingSnapshot.Budget(budget, new SnapshotTraffic()));
   }
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 class EntryLoaderTest {
   private final SteppedWorkers workers = new SteppedWorkers();
-  private final CoreHandle group = SteppedNode.emptyGroup(workers.worker("loop"));
+  private final CoreHandle coreHandle = SteppedNode.emptyGroup(workers.worker("loop"));
   private final Workers.Worker<EntryLoader.Task> loader = workers.worker("log-reader");
   private final List<Lane> served = new ArrayList<>();
 
@@ -36,8 +36,8 @@ class EntryLoaderTest {
   private void post(int reads, Lane lane, long millis) {
     EntryLoader.Task read = new EntryLoader.Task() {
       @Override
-      public CoreHandle group() {
-        return group;
+      public CoreHandle coreHandle() {
+        return coreHandle;
       }
 
       @Override
@@ -93,6 +93,7 @@ class EntryLoaderTest {
   }
 
   private Lane laneOf(long from, long through, boolean isForOthers) {
-    return new EntryLoader.ForCore(group, new LoadEntries(1, from, through, 1, isForOthers)).lane();
+    return new EntryLoader.ForCore(coreHandle, new LoadEntries(1, from, through, 1, isForOthers))
+        .lane();
   }
 }
