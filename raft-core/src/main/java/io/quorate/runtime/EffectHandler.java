@@ -156,7 +156,7 @@ final class EffectHandler<C, R> {
     } else if (effect instanceof Effect.StateDiffers differs) {
       observer.on(new NodeEvent.StateDiffers(differs.follower(), differs.difference()));
     } else if (effect instanceof Effect.BlameChanged changed) {
-      parts.digests.writer().onBlameChanged();
+      parts.digests.writer().onDivergenceChanged();
       logDivergence(changed.blame());
     } else if (effect instanceof Effect.SendCheck check) {
       if (parts.server.support.isUnderstood(check.message())

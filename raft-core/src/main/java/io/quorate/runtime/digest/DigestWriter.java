@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * Stores the digests of a node: ten election timeouts after a new one, and when the node is closed.
  *
  * <p>A wrong digest would stop the right release after a rollback. So a restarted server stores its
- * own digests only after a majority has agreed with its state, and withdraws them if it is blamed.
+ * own digests only after a majority has agreed with its state, and withdraws them if it is marked
+ * as diverged.
  */
 public final class DigestWriter {
   private static final SafeLogger LOG = SafeLogger.limited(DigestWriter.class);
@@ -77,8 +78,8 @@ public final class DigestWriter {
     writeNow();
   }
 
-  /** Notes that the state is blamed, or has been until now. */
-  public void onBlameChanged() {
+  /** Notes that the state is marked as diverged, or has been until now. */
+  public void onDivergenceChanged() {
     journal.dropOwn();
     writeNow();
   }

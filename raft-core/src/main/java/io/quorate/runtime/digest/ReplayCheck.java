@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * command and its outcome.
  *
  * <p>A wrong digest would stop the right release after a rollback. So a restarted server stores its
- * digests only after a majority has agreed with it, and withdraws them when it is blamed. If a
- * wrong release is never blamed, its rollback needs an operator.
+ * digests only after a majority has agreed with it, and withdraws them when it is marked as
+ * diverged. If a wrong release is never marked as diverged, its rollback needs an operator.
  *
  * <p>The digests are in the snapshot store ({@code g0.digests}), without an fsync, ten election
  * timeouts after a change and at {@code close()}, which first takes a last digest if the applier is
