@@ -159,7 +159,7 @@ final class EffectHandler<C, R> {
       parts.digests.writer().onDivergenceChanged();
       logDivergence(changed.blame());
     } else if (effect instanceof Effect.SendCheck check) {
-      if (parts.server.support.isUnderstood(check.message())
+      if (parts.server.memberFeatures.isUnderstood(check.message())
           && parts.server.waits.admits(check.message(), parts.node.workers().nanoTime())) {
         sender.send(List.of(check.message()));
       }

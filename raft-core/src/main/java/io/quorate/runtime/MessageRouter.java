@@ -42,7 +42,7 @@ final class MessageRouter implements Transport.Receiver {
   private final boolean storesExtensions;
   private final ServerNodes nodes;
   private final SharedLog log;
-  private final MemberFeatures support;
+  private final MemberFeatures memberFeatures;
   private final ClientRequestRouter clients;
   private final BusyLinkReports busyLinks;
   private final CoalescedHeartbeat heartbeats;
@@ -61,7 +61,7 @@ final class MessageRouter implements Transport.Receiver {
     this.workers = parts.workers;
     this.storesExtensions = parts.resources.storage().supportsExtensions();
     this.log = parts.log;
-    this.support = parts.support;
+    this.memberFeatures = parts.memberFeatures;
     this.heartbeats = parts.heartbeat;
     this.waiting = waiting;
     this.groupData = groupData;
@@ -72,7 +72,7 @@ final class MessageRouter implements Transport.Receiver {
 
   @Override
   public boolean acceptsExtensions() {
-    return support.supports(self, Feature.EXTENSION_MESSAGES);
+    return memberFeatures.supports(self, Feature.EXTENSION_MESSAGES);
   }
 
   @Override
@@ -116,7 +116,7 @@ final class MessageRouter implements Transport.Receiver {
       } else if (extension.to().equals(self) && GroupDataExchange.handles(extension)) {
         groupData.receive(extension);
       } else if (extension.to().equals(self)) {
-        support.receive(extension);
+        memberFeatures.receive(extension);
       }
       return null;
     }
@@ -163,7 +163,7 @@ final class MessageRouter implements Transport.Receiver {
   @Override
   public void processEnded(NodeId server) {
     nodes.tellAll(new Input.ForgetLeader(server));
-    support.post(new MemberFeatures.Ended(server));
+    memberFeatures.post(new MemberFeatures.Ended(server));
     heartbeats.onProcessEnded(server);
   }
 }

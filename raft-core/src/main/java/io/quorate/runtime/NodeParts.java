@@ -155,7 +155,7 @@ final class NodeParts<C, R> {
         restored,
         snapshots,
         callbacks,
-        server.support,
+        server.memberFeatures,
         meters.commands(),
         digests);
     // Without verdicts, nobody would tell this server what has become of its digest.

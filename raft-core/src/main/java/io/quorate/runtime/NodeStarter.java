@@ -133,7 +133,7 @@ public final class NodeStarter {
           changed.raiseVersion = settings.isBootstrap();
           changed.raiseOnce = true;
         }
-        changed.verdicts = shared.support.supports(shared.self(), Feature.STATE_VERDICTS);
+        changed.verdicts = shared.memberFeatures.supports(shared.self(), Feature.STATE_VERDICTS);
         if (settings.isWitness()) {
           changed.cacheBytes = Math.min(changed.cacheBytes, WITNESS_CACHE_BYTES);
         }

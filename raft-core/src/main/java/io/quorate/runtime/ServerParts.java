@@ -39,7 +39,7 @@ final class ServerParts {
   final @Nullable ServerMemory memory;
 
   final MessageSender sender;
-  final MemberFeatures support;
+  final MemberFeatures memberFeatures;
   final SharedLog log;
   final BackgroundPace pace;
   final FullDiskSnapshotBudget room = new FullDiskSnapshotBudget();
@@ -72,15 +72,16 @@ final class ServerParts {
     this.memory = memory;
     Transport transport = resources.transport();
     sender = new MessageSender(transport, workers);
-    support =
+    memberFeatures =
         new MemberFeatures(self(), Feature.of(transport, resources.storage()), workers, sender);
-    waits = new SharedWaits(server -> support.hasLastSupported(server, Feature.WAITS, false));
+    waits =
+        new SharedWaits(server -> memberFeatures.hasLastSupported(server, Feature.WAITS, false));
     log = new SharedLog(resources, workers, sender, groups);
     pace = new BackgroundPace(workers, log.syncs(), log.disk()::spareBytes);
     // A feature counts only for three seconds after the question about it.
     ServerContacts contacts = new ServerContacts(
-        server -> support.hasLastSupported(server, Feature.EXTENSION_MESSAGES, false)
-            && !support.supports(server, Feature.EXTENSION_MESSAGES));
+        server -> memberFeatures.hasLastSupported(server, Feature.EXTENSION_MESSAGES, false)
+            && !memberFeatures.supports(server, Feature.EXTENSION_MESSAGES));
     pauseTimer = workers.startsThreads() ? workers.worker("heartbeats") : null;
     health = new ServerHealth(
         transport, resources.storage(), log.disk(), log.syncs(), workers, contacts);
@@ -103,7 +104,7 @@ final class ServerParts {
     return event -> {
       if (event instanceof NodeEvent.ConfigurationChanged changed) {
         List<NodeId> members = changed.configuration().members();
-        support.post(new MemberFeatures.Members(group, members));
+        memberFeatures.post(new MemberFeatures.Members(group, members));
         heartbeat.onMembers(group, members);
       } else if (event instanceof NodeEvent.Failed) {
         heartbeat.onStopped(group);
@@ -114,7 +115,7 @@ final class ServerParts {
   /** Closes the workers, and waits at most this time for each. */
   void close(Duration limit) {
     heartbeat.close(limit);
-    support.close(limit);
+    memberFeatures.close(limit);
     if (pauseTimer != null) {
       pauseTimer.close(limit);
     }

@@ -80,7 +80,7 @@ public sealed class ServerRuntime permits SingleNodeServer {
     this.parts = new ServerParts(resources, workers, heartbeat, memory, nodes::tellAll);
     this.waiting = new WaitingGroups(workers);
     this.groupData = new GroupDataExchange(
-        parts.self(), waiting, parts.log, parts.support, parts.sender, workers);
+        parts.self(), waiting, parts.log, parts.memberFeatures, parts.sender, workers);
     this.clients = new ClientRequestRouter(
         resources.self(),
         workers,
@@ -88,7 +88,7 @@ public sealed class ServerRuntime permits SingleNodeServer {
             resources.self(),
             workers,
             parts.sender::send,
-            member -> parts.support.supports(member, Feature.STATUS_RELAY)),
+            member -> parts.memberFeatures.supports(member, Feature.STATUS_RELAY)),
         request -> heartbeat.spreadLeaders(
             request.isByPriority() ? SpreadRule.BY_PRIORITY : SpreadRule.ALL_VOTERS),
         () -> resources.storage().groups());
@@ -150,7 +150,7 @@ public sealed class ServerRuntime permits SingleNodeServer {
 
   private void startWorkers() {
     parts.log.start(this::stopAll);
-    parts.support.start(this::stopAll);
+    parts.memberFeatures.start(this::stopAll);
     parts.monitorPauses(this::stopAll);
     parts.health.allClear().start(this::checkForLog);
   }
@@ -166,7 +166,7 @@ public sealed class ServerRuntime permits SingleNodeServer {
         nodes::tell,
         new HeartbeatExchange.Spreader(
             rule -> nodes.running().values().forEach(node -> node.handOverToPreferred(rule)),
-            server -> parts.support.supports(server, Feature.SPREAD_BY_PRIORITY)));
+            server -> parts.memberFeatures.supports(server, Feature.SPREAD_BY_PRIORITY)));
     parts.heartbeat.start(exchange, this::stopAll);
   }
 
@@ -373,7 +373,7 @@ public sealed class ServerRuntime permits SingleNodeServer {
     // Before the update, a new group would look like a stopped one, and a seed would wait for it.
     parts.log.onStarted(coreHandle.id());
     joinNetwork(coreHandle.id(), view);
-    parts.support.post(
+    parts.memberFeatures.post(
         new MemberFeatures.Members(coreHandle.id(), view.configuration().members()));
     groupData.ask(coreHandle.id());
     parts.log.disk().tellNewGroup(coreHandle::tell);
@@ -397,7 +397,7 @@ public sealed class ServerRuntime permits SingleNodeServer {
 
   /** Removes a group from the transport and from the heartbeats to other servers. */
   void leaveNetwork(GroupId group) {
-    parts.support.post(new MemberFeatures.Members(group, List.of()));
+    parts.memberFeatures.post(new MemberFeatures.Members(group, List.of()));
     parts.heartbeat.onStopped(group);
     parts.sender.forget(group);
   }

@@ -53,7 +53,7 @@ final class SingleNodeServer extends ServerRuntime {
    */
   @Override
   void finishWrites(GroupId group, CompletableFuture<Void> written) {
-    parts().support.post(new MemberFeatures.Members(group, List.of()));
+    parts().memberFeatures.post(new MemberFeatures.Members(group, List.of()));
     parts().log.onClosed(group);
     written.complete(null);
   }

@@ -84,7 +84,7 @@ final class TaskHandler<C, R> {
     if (!reads.isEmpty()) {
       NodeId leader = parts.core.leader();
       boolean namesDisk =
-          leader != null && parts.server.support.supports(leader, Feature.READ_QUESTIONS);
+          leader != null && parts.server.memberFeatures.supports(leader, Feature.READ_QUESTIONS);
       driver.step(now, new Input.Reads(reads, namesDisk));
     }
   }

@@ -138,6 +138,6 @@ public final class SteppedServer {
 
   /** Returns the features that a server knows of the members. */
   public static MemberFeatures supportOf(ServerRuntime server) {
-    return server.parts().support;
+    return server.parts().memberFeatures;
   }
 }

@@ -51,7 +51,7 @@ public final class ApplyParts<C, R> implements AutomaticEntries.Needs {
 
   private final ProposalLinger linger;
   private final Watches watches;
-  private final MemberFeatures support;
+  private final MemberFeatures memberFeatures;
   private final @Nullable KeySettings<R> keys;
 
   public ApplyParts(
@@ -60,7 +60,7 @@ public final class ApplyParts<C, R> implements AutomaticEntries.Needs {
       RestoredState restored,
       SnapshotParts snapshots,
       CallbackExecutor callbacks,
-      MemberFeatures support,
+      MemberFeatures memberFeatures,
       CommandMeter meter,
       DigestParts digestParts) {
     this.node = node;
@@ -77,7 +77,7 @@ public final class ApplyParts<C, R> implements AutomaticEntries.Needs {
             restored.failedBatch(),
             restored.failedBatchWriter());
     LightSnapshots light =
-        durable == null ? null : new LightSnapshots(node, durable, support, refCount, start);
+        durable == null ? null : new LightSnapshots(node, durable, memberFeatures, refCount, start);
     commands =
         new CommandApplier<>(application, node.loop(), restored, transaction, node.self(), gate);
     digests = new DigestScheduler(stateMachine, node, commands::last, digestParts);
@@ -85,7 +85,7 @@ public final class ApplyParts<C, R> implements AutomaticEntries.Needs {
         new StateCapture(node, stateMachine, commands, snapshots, callbacks, restored, light);
     linger = new ProposalLinger(node.loop());
     watches = new Watches(node.workers(), gate::isClosed);
-    this.support = support;
+    this.memberFeatures = memberFeatures;
     keys = application.keys();
     lastSnapshot =
         new ShutdownSnapshot(node.core(), commands, snapshots, keys == null ? null : light);
@@ -151,7 +151,7 @@ public final class ApplyParts<C, R> implements AutomaticEntries.Needs {
   public boolean isExtensionSafe() {
     return hasKeys()
         || node.core().status().configuration().members().stream()
-            .allMatch(member -> support.supports(member, Feature.KEYS));
+            .allMatch(member -> memberFeatures.supports(member, Feature.KEYS));
   }
 
   public void start() {

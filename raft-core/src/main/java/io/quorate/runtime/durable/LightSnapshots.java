@@ -37,7 +37,7 @@ public final class LightSnapshots {
 
   private final NodeContext node;
   private final DurableStateMachine<?, ?> stateMachine;
-  private final MemberFeatures support;
+  private final MemberFeatures memberFeatures;
   private final StateRefCount refCount;
 
   /** Members for which this server took a light snapshot before its start. */
@@ -52,7 +52,7 @@ public final class LightSnapshots {
   public LightSnapshots(
       NodeContext node,
       DurableStateMachine<?, ?> stateMachine,
-      MemberFeatures support,
+      MemberFeatures memberFeatures,
       StateRefCount refCount,
       InitialState start) {
     SnapshotMetadata last = start.snapshot();
@@ -62,7 +62,7 @@ public final class LightSnapshots {
     this.wasLight = start.isSnapshotLight();
     this.node = node;
     this.stateMachine = stateMachine;
-    this.support = support;
+    this.memberFeatures = memberFeatures;
     this.refCount = refCount;
   }
 
@@ -93,15 +93,15 @@ public final class LightSnapshots {
 
   /** Returns whether a member has told its features, but does not answer now. */
   public boolean isAbsent(NodeId member) {
-    return support.hasLastSupported(member, Feature.LIGHT_SNAPSHOTS, false)
-        && !support.supports(member, Feature.LIGHT_SNAPSHOTS);
+    return memberFeatures.hasLastSupported(member, Feature.LIGHT_SNAPSHOTS, false)
+        && !memberFeatures.supports(member, Feature.LIGHT_SNAPSHOTS);
   }
 
   private boolean needsCopies(CoreStatus status) {
     return status.configuration().members().stream()
             .anyMatch(member -> status.configuration().member(member).isWitness())
         || !node.config().snapshots().designated().isEmpty()
-        || !support.supports(node.self(), Feature.LIGHT_SNAPSHOTS);
+        || !memberFeatures.supports(node.self(), Feature.LIGHT_SNAPSHOTS);
   }
 
   private boolean hasDoubt(CoreStatus status, long now) {
@@ -114,7 +114,7 @@ public final class LightSnapshots {
    * that is down keeps its last ones. Otherwise each outage would cost many copies of the state.
    */
   private boolean mayBeOlder(NodeId member, CoreStatus status, long now) {
-    if (support.supports(member, Feature.LIGHT_SNAPSHOTS)) {
+    if (memberFeatures.supports(member, Feature.LIGHT_SNAPSHOTS)) {
       return false;
     }
     boolean isRunning = member.equals(status.leader())
@@ -122,7 +122,8 @@ public final class LightSnapshots {
             .anyMatch(follower -> follower.id().equals(member)
                 && now - follower.heardAt() < node.config().electionTimeout().toNanos());
     return isRunning
-        || !support.hasLastSupported(member, Feature.LIGHT_SNAPSHOTS, knownBefore.contains(member));
+        || !memberFeatures.hasLastSupported(
+            member, Feature.LIGHT_SNAPSHOTS, knownBefore.contains(member));
   }
 
   /**

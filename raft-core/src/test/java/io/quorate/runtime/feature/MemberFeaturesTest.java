@@ -55,16 +55,16 @@ class MemberFeaturesTest {
 
   private final SteppedWorkers workers = new SteppedWorkers();
   private final FakeTransport transport = new FakeTransport(A);
-  private final MemberFeatures support =
+  private final MemberFeatures memberFeatures =
       new MemberFeatures(A, ALL, workers, new MessageSender(transport, workers));
 
   @BeforeEach
   void start() {
-    support.start((failure, tasks) -> {
+    memberFeatures.start((failure, tasks) -> {
       throw new AssertionError(failure);
     });
-    support.post(new Members(GroupId.FIRST, List.of(A, B, C)));
-    support.post(new Members(new GroupId(1), List.of(A, B)));
+    memberFeatures.post(new Members(GroupId.FIRST, List.of(A, B, C)));
+    memberFeatures.post(new Members(new GroupId(1), List.of(A, B)));
     workers.runAll();
   }
 
@@ -73,10 +73,10 @@ class MemberFeaturesTest {
   void asks() {
     assertThat(transport.takeSent()).extracting(Message::to).containsExactly(B, C);
     answer(B, 0, Set.of(EXTENSION_MESSAGES));
-    assertThat(support.supports(A, EXTENSION_STORAGE)).isTrue();
-    assertThat(support.supports(B, EXTENSION_MESSAGES)).isTrue();
-    assertThat(support.supports(B, EXTENSION_STORAGE)).isFalse();
-    assertThat(support.supports(C, EXTENSION_MESSAGES)).isFalse();
+    assertThat(memberFeatures.supports(A, EXTENSION_STORAGE)).isTrue();
+    assertThat(memberFeatures.supports(B, EXTENSION_MESSAGES)).isTrue();
+    assertThat(memberFeatures.supports(B, EXTENSION_STORAGE)).isFalse();
+    assertThat(memberFeatures.supports(C, EXTENSION_MESSAGES)).isFalse();
   }
 
   @Test
@@ -95,7 +95,7 @@ class MemberFeaturesTest {
         return 1;
       }
     };
-    support.post(new Members(new GroupId(2), members));
+    memberFeatures.post(new Members(new GroupId(2), members));
     workers.pass(INTERVAL_NANOS);
     transport.takeSent();
     reads.set(0);
@@ -109,9 +109,9 @@ class MemberFeaturesTest {
   void expires() {
     workers.pass(VALID_NANOS - 1);
     answer(B, 0, ALL);
-    assertThat(support.supports(B, EXTENSION_STORAGE)).isTrue();
+    assertThat(memberFeatures.supports(B, EXTENSION_STORAGE)).isTrue();
     workers.pass(1);
-    assertThat(support.supports(B, EXTENSION_STORAGE)).isFalse();
+    assertThat(memberFeatures.supports(B, EXTENSION_STORAGE)).isFalse();
   }
 
   @Test
@@ -119,12 +119,12 @@ class MemberFeaturesTest {
   void processEnds() {
     answer(B, 0, ALL);
     workers.pass(1);
-    support.post(new Ended(B));
+    memberFeatures.post(new Ended(B));
     answer(B, 0, ALL);
-    assertThat(support.supports(B, EXTENSION_MESSAGES)).isFalse();
+    assertThat(memberFeatures.supports(B, EXTENSION_MESSAGES)).isFalse();
     workers.pass(INTERVAL_NANOS);
     answer(B, INTERVAL_NANOS, ALL);
-    assertThat(support.supports(B, EXTENSION_MESSAGES)).isTrue();
+    assertThat(memberFeatures.supports(B, EXTENSION_MESSAGES)).isTrue();
   }
 
   @Test
@@ -134,7 +134,7 @@ class MemberFeaturesTest {
     workers.pass(INTERVAL_NANOS);
     answer(B, INTERVAL_NANOS, Set.of(EXTENSION_MESSAGES));
     answer(B, 0, ALL);
-    assertThat(support.supports(B, EXTENSION_STORAGE)).isFalse();
+    assertThat(memberFeatures.supports(B, EXTENSION_STORAGE)).isFalse();
   }
 
   @Test
@@ -144,11 +144,12 @@ class MemberFeaturesTest {
     answer(stranger, 0, ALL);
     answer(B, 1, ALL);
     answer(C, 0, ALL);
-    support.post(new Members(GroupId.FIRST, List.of()));
+    memberFeatures.post(new Members(GroupId.FIRST, List.of()));
     transport.takeSent();
     workers.pass(INTERVAL_NANOS);
     assertThat(transport.takeSent()).extracting(Message::to).containsExactly(B);
-    assertThat(List.of(stranger, B, C)).noneMatch(id -> support.supports(id, EXTENSION_MESSAGES));
+    assertThat(List.of(stranger, B, C))
+        .noneMatch(id -> memberFeatures.supports(id, EXTENSION_MESSAGES));
   }
 
   @Test
@@ -157,9 +158,9 @@ class MemberFeaturesTest {
     transport.takeSent();
     WireWriter question = new WireWriter().putLong(5).putLong(-1);
     Bytes later = Fields.NONE.with(1, Bytes.utf8("later")).writeTo(question).toBytes();
-    support.receive(new ExtensionMessage(LogId.OF_SERVER, B, A, 0, 1, later.until(3)));
-    support.receive(new ExtensionMessage(LogId.OF_SERVER, B, A, 0, 3, later));
-    support.receive(new ExtensionMessage(LogId.OF_SERVER, B, A, 0, 1, later));
+    memberFeatures.receive(new ExtensionMessage(LogId.OF_SERVER, B, A, 0, 1, later.until(3)));
+    memberFeatures.receive(new ExtensionMessage(LogId.OF_SERVER, B, A, 0, 3, later));
+    memberFeatures.receive(new ExtensionMessage(LogId.OF_SERVER, B, A, 0, 1, later));
     workers.runAll();
     Bytes answer =
         new WireWriter().putLong(5).putLong(0b10001110001111111).putInt(0).toBytes();
@@ -197,7 +198,7 @@ class MemberFeaturesTest {
   }
 
   private void answer(NodeId from, long askedAt, Set<Feature> features) {
-    support.receive(
+    memberFeatures.receive(
         new FeatureMessage(askedAt, features).toMessage(from, A, FeatureMessage.ANSWER));
     workers.runAll();
   }
