@@ -17,9 +17,9 @@ public final class DivergenceFindings {
 
   private DivergenceFindings() {}
 
-  /** Returns the finding of a blamed server about itself. */
+  /** Returns the finding of a diverged server about itself. */
   public static Finding ofSelf(NodeId self, Blame blame) {
-    return blamed(self, problem(self, blame) + ".");
+    return diverged(self, problem(self, blame) + ".");
   }
 
   /** Returns the finding of a leader about a follower, or null. */
@@ -30,9 +30,9 @@ public final class DivergenceFindings {
     StateDifference difference = follower.difference();
     if (blame != Blame.NONE) {
       boolean isRangeKnown = difference != null && !verdicts.isMarkedDiverged();
-      return blamed(id, problem(id, blame) + (isRangeKnown ? " since " + difference : "") + ".");
+      return diverged(id, problem(id, blame) + (isRangeKnown ? " since " + difference : "") + ".");
     }
-    // Every right state differs from that of a blamed leader.
+    // Every right state differs from that of a diverged leader.
     if (difference == null || verdicts.isMarkedDiverged()) {
       return null;
     }
@@ -43,14 +43,14 @@ public final class DivergenceFindings {
             + " empty the data directory of the wrong server.");
   }
 
-  /** Returns the reason why a server is blamed, as a sentence without its full stop. */
+  /** Returns the reason why a server is marked as diverged, as a sentence without its full stop. */
   public static String problem(NodeId server, Blame blame) {
     return blame == Blame.OUTVOTED
         ? "The state of " + server + " differs from that of the majority"
         : server + " has restarted, and its state differs from that of another voter";
   }
 
-  private static Finding blamed(NodeId server, String problem) {
+  private static Finding diverged(NodeId server, String problem) {
     return finding(
         server,
         problem,

@@ -31,24 +31,24 @@ final class LocalFindings {
       "follow \"The majority is lost\" in docs/operate/recovery.md.";
 
   private final GroupId group;
-  private final long patience;
+  private final long leaderTimeoutNanos;
   private final long maxApplyTime;
   private final Function<NodeId, @Nullable String> whyUnreachable;
 
   /**
    * Creates the findings of a node.
    *
-   * @param patience time in nanoseconds after which a missing leader is a problem
+   * @param leaderTimeoutNanos time in nanoseconds after which a missing leader is a problem
    * @param maxApplyStall time in nanoseconds after which the state machine counts as stuck
    * @param whyUnreachable returns why this server has no connection to another one, or null
    */
   LocalFindings(
       GroupId group,
-      long patience,
+      long leaderTimeoutNanos,
       long maxApplyStall,
       Function<NodeId, @Nullable String> whyUnreachable) {
     this.group = group;
-    this.patience = patience;
+    this.leaderTimeoutNanos = leaderTimeoutNanos;
     this.maxApplyTime = Math.min(maxApplyStall, APPLY_NANOS);
     this.whyUnreachable = whyUnreachable;
   }
@@ -81,7 +81,7 @@ final class LocalFindings {
           status,
           status.self() + " has been removed from the cluster.",
           "Add it again, or stop it once no other group has it as a member.");
-    } else if (leaderMissingFor >= patience) {
+    } else if (leaderMissingFor >= leaderTimeoutNanos) {
       return noMember == null
           ? noLeader(status, healthFacts, leaderMissingFor)
           : noCluster(status, noMember);

@@ -44,7 +44,7 @@ final class MemberFindings {
    */
   private record Stuck(long progressAt, long since) {}
 
-  private final long patience;
+  private final long maxSilenceNanos;
   private final ServerContacts contacts;
   private final Function<NodeId, @Nullable String> whyUnreachable;
 
@@ -54,13 +54,15 @@ final class MemberFindings {
   /**
    * Creates the findings of a node that has just started.
    *
-   * @param patience time in nanoseconds after which a silent member is a problem
+   * @param maxSilenceNanos time in nanoseconds after which a silent member is a problem
    * @param contacts heartbeats of the other servers; empty if this server is for one node
    * @param whyUnreachable returns why this server has no connection to another one, or null
    */
   MemberFindings(
-      long patience, ServerContacts contacts, Function<NodeId, @Nullable String> whyUnreachable) {
-    this.patience = patience;
+      long maxSilenceNanos,
+      ServerContacts contacts,
+      Function<NodeId, @Nullable String> whyUnreachable) {
+    this.maxSilenceNanos = maxSilenceNanos;
     this.contacts = contacts;
     this.whyUnreachable = whyUnreachable;
   }
@@ -75,7 +77,7 @@ final class MemberFindings {
       // A former member only hears of its removal. Then it may be stopped.
       if (configuration.isMember(follower.id())) {
         members.put(follower.id(), follower);
-        if (follower.lostDisk() || silence(follower, now) >= patience) {
+        if (follower.lostDisk() || silence(follower, now) >= maxSilenceNanos) {
           failed.add(follower.id());
         }
       }
@@ -109,7 +111,7 @@ final class MemberFindings {
   private @Nullable Finding find(FollowerStatus member, CoreStatus status, String risk, long now) {
     NodeId id = member.id();
     long silence = silence(member, now);
-    if (silence >= patience) {
+    if (silence >= maxSilenceNanos) {
       String why = whyUnreachable.apply(id);
       return new Finding(
           FindingKind.NO_ANSWER.id(),
@@ -178,7 +180,7 @@ final class MemberFindings {
     boolean quiescent = member.heardAt() == Long.MAX_VALUE;
     long silence = quiescent ? 0 : Math.max(0, now - member.heardAt());
     Contact contact = contacts.of(member.id());
-    if (contact == null || now - contact.heardAt() < patience) {
+    if (contact == null || now - contact.heardAt() < maxSilenceNanos) {
       return silence;
     }
     // The last answer in the group may be much older than the failure of the server.

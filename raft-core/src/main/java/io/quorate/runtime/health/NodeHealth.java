@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** The health of one node, without the network and the disk that it shares with others. */
 public final class NodeHealth {
   /** Number of election timeouts after which a silent member is a problem. */
-  private static final int PATIENCE = 3;
+  private static final int MAX_SILENT_TIMEOUTS = 3;
 
   /**
    * Longest time for which a restarted node is not ready because no majority has compared its
@@ -77,11 +77,11 @@ public final class NodeHealth {
     this.server = server;
     this.snapshots = snapshots;
     this.electionTimeout = Durations.nanos(node.config().electionTimeout());
-    long patience = PATIENCE * electionTimeout;
+    long maxSilenceNanos = MAX_SILENT_TIMEOUTS * electionTimeout;
     long maxApplyStall = Durations.nanos(node.config().maxApplyStall());
-    this.own =
-        new LocalFindings(coreHandle.id(), 2 * patience, maxApplyStall, server::whyUnreachable);
-    this.members = new MemberFindings(patience, server.contacts(), server::whyUnreachable);
+    this.own = new LocalFindings(
+        coreHandle.id(), 2 * maxSilenceNanos, maxApplyStall, server::whyUnreachable);
+    this.members = new MemberFindings(maxSilenceNanos, server.contacts(), server::whyUnreachable);
     this.oldVersion = oldVersion;
     this.catchUp = catchUp;
     this.whyServiceFails = whyServiceFails;
