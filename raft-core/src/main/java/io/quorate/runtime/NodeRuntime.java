@@ -93,9 +93,8 @@ final class NodeRuntime<C, R> {
   }
 
   /** Adds the meters and the state of this node to a measurement. */
-  void addTo(MetricsCollector measurement) {
-    measurement.add(
-        parts.meters, coreHandle.status(), parts.memory.pendingBytes(), parts.isWitness);
+  void addTo(MetricsCollector collector) {
+    collector.add(parts.meters, coreHandle.status(), parts.memory.pendingBytes(), parts.isWitness);
   }
 
   /** Passes an input of the server to the core. */

@@ -331,9 +331,9 @@ final class RaftNodeImpl<C, R> implements RaftNode<C, R>, WatchCapacity {
 
   @Override
   public RaftMetrics metrics() {
-    MetricsCollector measurement = new MetricsCollector(workers.nanoTime());
-    runtime.addTo(measurement);
-    return measurement.toMetrics(parts.server.log.syncs());
+    MetricsCollector collector = new MetricsCollector(workers.nanoTime());
+    runtime.addTo(collector);
+    return collector.toMetrics(parts.server.log.syncs());
   }
 
   @Override

@@ -83,13 +83,13 @@ final class ServerNodes {
 
   /** Returns the measurements of all nodes together, including the closed ones. */
   RaftMetrics metrics(long now, SyncMeter syncs) {
-    MetricsCollector measurement = new MetricsCollector(now);
+    MetricsCollector collector = new MetricsCollector(now);
     List<NodeRuntime<?, ?>> present;
     synchronized (ended) {
-      measurement.add(ended);
+      collector.add(ended);
       present = List.copyOf(running.values());
     }
-    present.forEach(node -> node.addTo(measurement));
-    return measurement.toMetrics(syncs);
+    present.forEach(node -> node.addTo(collector));
+    return collector.toMetrics(syncs);
   }
 }
