@@ -78,7 +78,7 @@ final class NodeLoop<C, R> implements Workers.Handler<LoopTask> {
    * only compare a number, which costs far less than a call through a common interface would.
    */
   private long tick(long now) {
-    long next = parts.turn.nextDeadline(core, now);
+    long next = parts.permit.nextDeadline(core, now);
     parts.gate.afterFlush();
     configurations.afterFlush();
     next = Math.min(next, parts.requests.tick(now));
@@ -111,7 +111,7 @@ final class NodeLoop<C, R> implements Workers.Handler<LoopTask> {
     progress.beforeFlush(now, toCore);
     // After a pause, the queue may hold a heartbeat, which proves that the leader was not silent.
     // So the core takes the messages before it learns the time (K3).
-    if (now - core.nextDeadline() >= 0 && parts.turn.mayPassTime(core)) {
+    if (now - core.nextDeadline() >= 0 && parts.permit.mayPassTime(core)) {
       driver.step(now, new Input.TimePassed());
     }
   }
@@ -155,7 +155,7 @@ final class NodeLoop<C, R> implements Workers.Handler<LoopTask> {
    * Stops the core. Drops its last messages and writes, because the node must promise nothing more.
    */
   private void stop(StopReason reason) {
-    parts.turn.end();
+    parts.permit.end();
     try {
       long now = workers.nanoTime();
       driver.step(now, new Input.Failed(reason));

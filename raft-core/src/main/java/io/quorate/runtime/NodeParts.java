@@ -70,7 +70,7 @@ final class NodeParts<C, R> {
   final NodeMemory memory;
   final CallbackExecutor callbacks;
   final LeaderServiceRegistry leaderServices;
-  final ElectionPermit turn;
+  final ElectionPermit permit;
   final NodeObserver observer;
   final SnapshotParts snapshots;
   final DigestParts digests;
@@ -121,7 +121,7 @@ final class NodeParts<C, R> {
     memory = new NodeMemory(node, server.memory, isWitness);
     callbacks = new CallbackExecutor(settings.listeners(), workers.worker("events"));
     leaderServices = new LeaderServiceRegistry(handle, workers, callbacks);
-    turn = new ElectionPermit(
+    permit = new ElectionPermit(
         server.elections, loop, workers, node.config().electionTimeout().toNanos());
     LeaderMonitor leaderMonitor = new LeaderMonitor(workers);
     EventLog log = new EventLog(node.name(), node.group(), server.events);
@@ -131,7 +131,7 @@ final class NodeParts<C, R> {
         callbacks,
         leaderServices,
         leaderMonitor,
-        turn,
+        permit,
         memory,
         server.observerOf(node.group()),
         meters.elections()));

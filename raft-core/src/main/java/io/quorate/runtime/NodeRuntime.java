@@ -101,7 +101,7 @@ final class NodeRuntime<C, R> {
   void tell(Input input) {
     if (input instanceof Input.MembersLost lost) {
       lostMembers = lost.members();
-      parts.turn.onMembersLost(lost.members());
+      parts.permit.onMembersLost(lost.members());
     }
     coreHandle.tell(input);
   }

@@ -117,7 +117,7 @@ final class TaskHandler<C, R> {
     } else if (message instanceof AdminResponse answer) {
       takeAnswer(answer, now);
     } else if (message instanceof PreVoteResponse answer) {
-      if (parts.turn.mayCount(answer, parts.core, now)) {
+      if (parts.permit.mayCount(answer, parts.core, now)) {
         driver.step(now, new Input.Received(message));
       }
     } else {

@@ -20,7 +20,7 @@ import java.util.List;
  */
 public final class ElectionPermit implements NodeObserver {
   /** Number of election timeouts without a leader after which the prospect of a group is poor. */
-  static final int PATIENCE = 5;
+  static final int TIMEOUTS_UNTIL_POOR = 5;
 
   /** Calls the loop, because this group may hold an election now. */
   public record Granted() implements LoopTask {}
@@ -31,11 +31,11 @@ public final class ElectionPermit implements NodeObserver {
     USED
   }
 
-  private final ElectionLimiter turns;
+  private final ElectionLimiter electionLimiter;
   private final Workers.Worker<LoopTask> loop;
   private final Workers workers;
   private final long electionTimeout;
-  private final long patience;
+  private final long poorAfterNanos;
   private State state = State.NONE;
 
   /** Lane in which the group has its turn or waits for it, unless the state is NONE. */
@@ -65,13 +65,16 @@ public final class ElectionPermit implements NodeObserver {
    * @param electionTimeout election timeout in nanoseconds
    */
   public ElectionPermit(
-      ElectionLimiter turns, Workers.Worker<LoopTask> loop, Workers workers, long electionTimeout) {
-    this.turns = turns;
+      ElectionLimiter electionLimiter,
+      Workers.Worker<LoopTask> loop,
+      Workers workers,
+      long electionTimeout) {
+    this.electionLimiter = electionLimiter;
     this.loop = loop;
     this.workers = workers;
     this.electionTimeout = Math.min(electionTimeout, Long.MAX_VALUE / 16);
-    this.patience = PATIENCE * this.electionTimeout;
-    this.lane = turns.of(Prospect.GOOD);
+    this.poorAfterNanos = TIMEOUTS_UNTIL_POOR * this.electionTimeout;
+    this.lane = electionLimiter.of(Prospect.GOOD);
   }
 
   /**
@@ -103,7 +106,7 @@ public final class ElectionPermit implements NodeObserver {
     if (core.isLeader() || (core.leader() != null && now < core.electionDeadline())) {
       return true;
     }
-    ElectionLimiter.Lane next = turns.of(prospect(core.status()));
+    ElectionLimiter.Lane next = electionLimiter.of(prospect(core.status()));
     if (state == State.USED || next != lane) {
       end();
     }
@@ -128,11 +131,11 @@ public final class ElectionPermit implements NodeObserver {
         || core.role() != RaftRole.PRE_CANDIDATE) {
       return true;
     }
-    if (lane == turns.of(Prospect.NONE) && !lost.contains(answer.from())) {
+    if (lane == electionLimiter.of(Prospect.NONE) && !lost.contains(answer.from())) {
       return true; // A slow survivor of a group without a quorum must not slow the other groups.
     }
     long waited = now - takenAt;
-    turns.backoff.onPreVote(waited, electionTimeout, now);
+    electionLimiter.backoff.onPreVote(waited, electionTimeout, now);
     if (ignoredTurn < 0 && state == State.WAITING && waited >= electionTimeout / 2) {
       ignoredTurn = takenAt;
     }
@@ -153,7 +156,7 @@ public final class ElectionPermit implements NodeObserver {
         && !Quorum.isReached(status.configuration(), voter -> !missing.contains(voter))) {
       return Prospect.NONE;
     }
-    return tryingSince >= 0 && now - tryingSince >= patience ? Prospect.POOR : Prospect.GOOD;
+    return tryingSince >= 0 && now - tryingSince >= poorAfterNanos ? Prospect.POOR : Prospect.GOOD;
   }
 
   /**
@@ -174,7 +177,7 @@ public final class ElectionPermit implements NodeObserver {
       end();
     }
     if (state == State.USED
-        && turns.backoff.limit(now) < ElectionLimiter.MAX_ELECTIONS
+        && electionLimiter.backoff.limit(now) < ElectionLimiter.MAX_ELECTIONS
         && role == RaftRole.CANDIDATE) {
       // On a slow disk, a few turns would otherwise write the votes one after the other.
       long end = takenAt + electionTimeout / 2;

@@ -121,15 +121,15 @@ public final class HeartbeatExchange implements Workers.Handler<HeartbeatExchang
       if (task instanceof Heard heard) {
         onHeartbeat(heard.heartbeat, now);
       } else if (task instanceof Ended ended) {
-        HeartbeatPeer neighbour = neighbours.get(ended.server);
-        if (neighbour != null) {
-          lose(neighbour);
+        HeartbeatPeer heartbeatPeer = neighbours.get(ended.server);
+        if (heartbeatPeer != null) {
+          lose(heartbeatPeer);
         }
       } else if (task instanceof Members members) {
         onMembers(members, now);
       } else if (task instanceof Stopped stopped) {
         joining.remove(stopped.group);
-        neighbours.values().forEach(neighbour -> neighbour.stopGroup(stopped.group));
+        neighbours.values().forEach(heartbeatPeer -> heartbeatPeer.stopGroup(stopped.group));
       } else if (task instanceof Spread spread) {
         ownRequests++;
         long request = life + ownRequests;
@@ -157,27 +157,27 @@ public final class HeartbeatExchange implements Workers.Handler<HeartbeatExchang
     if (!joining.isEmpty()) {
       addNeighbour(heartbeat.from(), now);
     }
-    HeartbeatPeer neighbour = neighbours.get(heartbeat.from());
-    if (neighbour == null) {
+    HeartbeatPeer heartbeatPeer = neighbours.get(heartbeat.from());
+    if (heartbeatPeer == null) {
       return;
     }
     contacts.add(heartbeat.from(), now, heartbeat.clockMillis() - workers.clockMillis());
-    if (neighbour.hasRestarted(heartbeat)) {
-      lose(neighbour);
-    } else if (neighbour.hasForgotten(heartbeat)) {
+    if (heartbeatPeer.hasRestarted(heartbeat)) {
+      lose(heartbeatPeer);
+    } else if (heartbeatPeer.hasForgotten(heartbeat)) {
       // Its followers have given up the leaders on this server, which may be quiescent.
       Input forgotten = new Input.ForgetLeader(self);
-      neighbour.groups.stream()
-          .filter(neighbour.running::contains)
+      heartbeatPeer.groups.stream()
+          .filter(heartbeatPeer.running::contains)
           .forEach(group -> groups.accept(group, forgotten));
     }
-    for (Change change : neighbour.take(heartbeat, now)) {
+    for (Change change : heartbeatPeer.take(heartbeat, now)) {
       GroupId group = change.group();
       if (change.runs()) {
-        neighbour.running.add(group);
+        heartbeatPeer.running.add(group);
       } else {
-        neighbour.running.remove(group);
-        groups.accept(group, new Input.ForgetLeader(neighbour.id));
+        heartbeatPeer.running.remove(group);
+        groups.accept(group, new Input.ForgetLeader(heartbeatPeer.id));
       }
       groups.accept(group, lostMembers(group));
     }
@@ -214,12 +214,12 @@ public final class HeartbeatExchange implements Workers.Handler<HeartbeatExchang
     members.members.stream()
         .filter(member -> !member.equals(self))
         .forEach(member -> addNeighbour(member, now));
-    for (HeartbeatPeer neighbour : neighbours.values()) {
-      if (isJoining || members.members.contains(neighbour.id)) {
-        neighbour.addGroup(group);
+    for (HeartbeatPeer heartbeatPeer : neighbours.values()) {
+      if (isJoining || members.members.contains(heartbeatPeer.id)) {
+        heartbeatPeer.addGroup(group);
       } else {
         // A removed member may be quiescent, and would otherwise rely on this server for ever.
-        neighbour.stopGroup(group);
+        heartbeatPeer.stopGroup(group);
       }
     }
     // A new member may have been lost when the group last heard of it.
@@ -228,9 +228,9 @@ public final class HeartbeatExchange implements Workers.Handler<HeartbeatExchang
 
   private void addNeighbour(NodeId server, long now) {
     if (!neighbours.containsKey(server)) {
-      HeartbeatPeer neighbour = new HeartbeatPeer(server, life, now);
-      joining.forEach(neighbour::addGroup);
-      neighbours.put(server, neighbour);
+      HeartbeatPeer heartbeatPeer = new HeartbeatPeer(server, life, now);
+      joining.forEach(heartbeatPeer::addGroup);
+      neighbours.put(server, heartbeatPeer);
       contacts.add(server, now, 0);
     }
   }
@@ -243,40 +243,41 @@ public final class HeartbeatExchange implements Workers.Handler<HeartbeatExchang
    */
   private void findLost(long now, long pause) {
     neighbours.values().removeIf(HeartbeatPeer::isObsolete);
-    for (HeartbeatPeer neighbour : List.copyOf(neighbours.values())) {
-      neighbour.heardAt = Math.min(now, neighbour.heardAt + pause);
+    for (HeartbeatPeer heartbeatPeer : List.copyOf(neighbours.values())) {
+      heartbeatPeer.heardAt = Math.min(now, heartbeatPeer.heardAt + pause);
       // Heartbeats may wait behind a large message whose bytes still arrive.
-      if (now - neighbour.heardAt >= timeout
-          && !sender.busyLinks().isArriving(neighbour.id, timeout)) {
-        lose(neighbour);
-        if (joining.containsAll(neighbour.groups)) {
-          neighbours.remove(neighbour.id);
+      if (now - heartbeatPeer.heardAt >= timeout
+          && !sender.busyLinks().isArriving(heartbeatPeer.id, timeout)) {
+        lose(heartbeatPeer);
+        if (joining.containsAll(heartbeatPeer.groups)) {
+          neighbours.remove(heartbeatPeer.id);
         }
       }
     }
   }
 
   /** Notes that a server runs no groups, as far as this server knows. */
-  private void lose(HeartbeatPeer neighbour) {
-    List<GroupId> lost = List.copyOf(neighbour.running);
-    neighbour.forget();
+  private void lose(HeartbeatPeer heartbeatPeer) {
+    List<GroupId> lost = List.copyOf(heartbeatPeer.running);
+    heartbeatPeer.forget();
     lost.forEach(group -> groups.accept(group, lostMembers(group)));
   }
 
   private Input lostMembers(GroupId group) {
     return new Input.MembersLost(neighbours.values().stream()
-        .filter(neighbour -> neighbour.groups.contains(group) && !neighbour.running.contains(group))
-        .map(neighbour -> neighbour.id)
+        .filter(heartbeatPeer ->
+            heartbeatPeer.groups.contains(group) && !heartbeatPeer.running.contains(group))
+        .map(heartbeatPeer -> heartbeatPeer.id)
         .toList());
   }
 
   private void sendHeartbeats() {
     List<Message> heartbeats = new ArrayList<>(neighbours.size());
-    for (HeartbeatPeer neighbour : neighbours.values()) {
-      boolean isUnderstood =
-          !WireSentinels.isByPriority(spreadRequest) || spreader.knowsPriorities.test(neighbour.id);
+    for (HeartbeatPeer heartbeatPeer : neighbours.values()) {
+      boolean isUnderstood = !WireSentinels.isByPriority(spreadRequest)
+          || spreader.knowsPriorities.test(heartbeatPeer.id);
       heartbeats.add(
-          neighbour.heartbeat(self, isUnderstood ? spreadRequest : 0, workers.clockMillis()));
+          heartbeatPeer.heartbeat(self, isUnderstood ? spreadRequest : 0, workers.clockMillis()));
     }
     sender.send(heartbeats);
   }

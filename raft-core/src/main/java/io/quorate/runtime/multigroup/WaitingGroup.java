@@ -27,7 +27,7 @@ final class WaitingGroup {
   private static final long LISTEN_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   /** Number of election timeouts in which a group that has just formed should become ready. */
-  private static final int PATIENCE = 5;
+  private static final int TIMEOUTS_UNTIL_READY = 5;
 
   /** Time in which members find a server that has moved. It outlasts the default DNS cache. */
   private static final long SEARCH_NANOS = TimeUnit.SECONDS.toNanos(35);
@@ -131,7 +131,7 @@ final class WaitingGroup {
   }
 
   private boolean hasJustFormed(long now) {
-    return (now - waitedAt) / PATIENCE < electionTimeout;
+    return (now - waitedAt) / TIMEOUTS_UNTIL_READY < electionTimeout;
   }
 
   /**

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 class ElectionLimiterTest {
   private static final long TIMEOUT = 1000;
 
-  private final ElectionLimiter turns = new ElectionLimiter();
+  private final ElectionLimiter electionLimiter = new ElectionLimiter();
   private final SteppedWorkers workers = new SteppedWorkers();
   private final List<Group> groups = new ArrayList<>();
   private long now;
@@ -54,26 +54,26 @@ class ElectionLimiterTest {
         new SplittableRandom(1),
         0);
     final Workers.Worker<LoopTask> loop;
-    final ElectionPermit turn;
+    final ElectionPermit permit;
 
     Group(int number) {
       loop = workers.worker("loop " + number);
       loop.start(tasks -> run(), (failure, tasks) -> {});
-      turn = new ElectionPermit(turns, loop, workers, TIMEOUT);
+      permit = new ElectionPermit(electionLimiter, loop, workers, TIMEOUT);
     }
 
     /** Does what the loop does when it is called. */
     long run() {
-      if (now >= core.nextDeadline() && turn.mayPassTime(core)) {
+      if (now >= core.nextDeadline() && permit.mayPassTime(core)) {
         core.step(now, new Input.TimePassed());
       }
       core.flush(now);
-      return turn.nextDeadline(core, now);
+      return permit.nextDeadline(core, now);
     }
 
     RaftRole getPreVote() {
       PreVoteResponse answer = new PreVoteResponse(LogId.FIRST, B, A, 1, true, 0, 0);
-      if (turn.mayCount(answer, core, now)) {
+      if (permit.mayCount(answer, core, now)) {
         core.step(now, new Input.Received(answer));
       }
       run();
@@ -108,14 +108,14 @@ class ElectionLimiterTest {
   void latePreVote() {
     Group first = groups.get(0);
     for (RaftRole expected : List.of(RaftRole.PRE_CANDIDATE, RaftRole.CANDIDATE)) {
-      groups.forEach(group -> group.turn.end());
+      groups.forEach(group -> group.permit.end());
       pass(2 * TIMEOUT);
       groups.forEach(Group::run);
       pass(TIMEOUT / 2);
       assertThat(first.run()).isEqualTo(Long.MAX_VALUE);
       assertThat(first.getPreVote()).isEqualTo(expected);
     }
-    assertThat(turns.backoff.limit(now)).isEqualTo(MAX_ELECTIONS / 4);
+    assertThat(electionLimiter.backoff.limit(now)).isEqualTo(MAX_ELECTIONS / 4);
   }
 
   @Test
@@ -123,7 +123,7 @@ class ElectionLimiterTest {
   void slowVote() {
     for (int i = 0; i < 6; i++) {
       pass(TIMEOUT);
-      turns.backoff.onPreVote(TIMEOUT, TIMEOUT, now);
+      electionLimiter.backoff.onPreVote(TIMEOUT, TIMEOUT, now);
     }
     groups.forEach(Group::run);
     pass(TIMEOUT / 4);
@@ -144,9 +144,9 @@ class ElectionLimiterTest {
     groups.forEach(Group::run);
     Group last = groups.get(MAX_ELECTIONS);
     last.hearLeader();
-    assertThat(last.turn.mayPassTime(last.core)).isTrue();
+    assertThat(last.permit.mayPassTime(last.core)).isTrue();
     pass(2 * TIMEOUT);
-    assertThat(last.turn.mayPassTime(last.core)).isFalse();
+    assertThat(last.permit.mayPassTime(last.core)).isFalse();
   }
 
   @Test
@@ -181,7 +181,7 @@ class ElectionLimiterTest {
     groups.get(MAX_ELECTIONS).hearLeader();
     groups.get(MAX_ELECTIONS + 1).loop.close(Duration.ZERO);
 
-    groups.get(0).turn.end();
+    groups.get(0).permit.end();
     workers.runAll();
     assertThat(candidates())
         .contains(MAX_ELECTIONS + 2)
@@ -196,7 +196,7 @@ class ElectionLimiterTest {
     workers.exhaustMemoryAfter(0);
     assertThatThrownBy(() -> groups.get(5).hearLeader()).isInstanceOf(OutOfMemoryError.class);
     // The loop of the group fails, and ends the turn once more.
-    groups.get(5).turn.end();
+    groups.get(5).permit.end();
     workers.runAll();
     assertThat(candidates()).contains(MAX_ELECTIONS).doesNotContain(MAX_ELECTIONS + 1);
   }

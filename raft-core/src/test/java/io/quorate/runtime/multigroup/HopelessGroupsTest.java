@@ -66,7 +66,7 @@ class HopelessGroupsTest {
     for (long group = 1; group <= HOPELESS; group++) {
       start(group, majorityRuns);
     }
-    askedWithin(majorityRuns ? 1000 * (ElectionPermit.PATIENCE + 3) : 100);
+    askedWithin(majorityRuns ? 1000 * (ElectionPermit.TIMEOUTS_UNTIL_POOR + 3) : 100);
     start(0, true);
     askedWithin(2000);
 
