@@ -54,7 +54,7 @@ public final class CommandOrder<C, R> {
   private final Forwarding forwarding;
   private final CallbackExecutor callbacks;
   private final UrgentCommands urgent;
-  private final OrderedCommandQueue<C, R> line;
+  private final OrderedCommandQueue<C, R> queue;
 
   /** The proposals that have arrived in this batch. */
   private final ArrayDeque<PendingProposal<C, R>> arrived = new ArrayDeque<>();
@@ -93,11 +93,11 @@ public final class CommandOrder<C, R> {
     this.forwarding = forwarding;
     this.callbacks = callbacks;
     this.urgent = urgent;
-    this.line = open.retries.line;
+    this.queue = open.retries.queue;
     this.notTaken = forwarding::notTaken;
   }
 
-  /** Takes a new proposal, or a refused one that has no place in the line. */
+  /** Takes a new proposal, or a refused one that has no place in the queue. */
   public void add(PendingProposal<?, ?> proposal) {
     proposal.notTaken = notTaken;
     arrived.addLast(open.own(proposal));
@@ -111,7 +111,7 @@ public final class CommandOrder<C, R> {
    * Begins the attempts of this batch. The core must get them as its next input, and no others
    * before its effects are carried out, because only these tell whether it has taken them.
    *
-   * @param mayBegin checks a command again that has waited in the line
+   * @param mayBegin checks a command again that has waited in the queue
    */
   public void release(
       RaftCore core, long now, Predicate<PendingProposal<C, R>> mayBegin, List<Proposal> attempts) {
@@ -126,21 +126,21 @@ public final class CommandOrder<C, R> {
     unanswered = forwarding.unansweredBytes();
     isFull = false;
     if (!awaitingKeys.isEmpty()) {
-      awaitingKeys.release(core, now, line::add);
+      awaitingKeys.release(core, now, queue::add);
     }
-    releaseLine(core, now, mayBegin, attempts);
+    releaseQueue(core, now, mayBegin, attempts);
     while (!ofClients.isEmpty() && (ofClients.getFirst().isOver() || fits(ofClients.getFirst()))) {
       PendingProposal<C, R> proposal = ofClients.removeFirst();
       if (mayBegin.test(proposal)) {
         begin(proposal, attempts);
       }
-      releaseLine(core, now, mayBegin, attempts);
+      releaseQueue(core, now, mayBegin, attempts);
     }
     // One after the other, so that urgent commands and others pass each other only if some wait.
     while (!arrived.isEmpty()) {
       take(arrived.removeFirst(), core, now, attempts);
     }
-    assert line.invariantsHold(term);
+    assert queue.invariantsHold(term);
   }
 
   /** Sends a proposal of this batch down its path; see the table in the comment of the class. */
@@ -149,13 +149,13 @@ public final class CommandOrder<C, R> {
     if (!proposal.lacksKeys() && isUrgent(proposal)) {
       begin(proposal, attempts);
     } else if (!proposal.isOfClient()) {
-      boolean isHolding = line.isHolding();
+      boolean isHolding = queue.isHolding();
       if (!(isHolding && isRefusedForBacklog(proposal, core, now))
           && !awaitingKeys.keeps(proposal, now)) {
-        line.add(proposal);
+        queue.add(proposal);
       }
       if (!isHolding) {
-        releaseLine(core, now, justChecked -> true, attempts);
+        releaseQueue(core, now, justChecked -> true, attempts);
       }
     } else if (fits(proposal)) {
       begin(proposal, attempts);
@@ -174,7 +174,7 @@ public final class CommandOrder<C, R> {
    * them.
    */
   private boolean isRefusedForBacklog(PendingProposal<C, R> command, RaftCore core, long now) {
-    int held = line.waitingForApplier();
+    int held = queue.waitingForApplier();
     Backlog backlog = held == 0 ? null : core.backlogWith(held);
     if (backlog == null || backlog.waitNanos() <= command.deadline - now) {
       return false;
@@ -184,12 +184,12 @@ public final class CommandOrder<C, R> {
   }
 
   /** Begins attempts for own commands, from the cursor of the queue up to one that must wait. */
-  private void releaseLine(
+  private void releaseQueue(
       RaftCore core, long now, Predicate<PendingProposal<C, R>> mayBegin, List<Proposal> attempts) {
     PendingProposal<C, R> next;
-    while ((next = line.next(core, open.session(), now, isNext)) != null) {
+    while ((next = queue.next(core, open.session(), now, isNext)) != null) {
       if (mayBegin.test(next) && open.begin(next)) {
-        if (line.needsNumber(next, core, open.session())) {
+        if (queue.needsNumber(next, core, open.session())) {
           open.number(next);
         }
         offer(next, attempts);
@@ -197,7 +197,7 @@ public final class CommandOrder<C, R> {
     }
   }
 
-  /** Begins an attempt for a proposal that has no place in the line. */
+  /** Begins an attempt for a proposal that has no place in the queue. */
   private void begin(PendingProposal<C, R> proposal, List<Proposal> attempts) {
     if (proposal.mayBeOffered() && isInOrder(proposal) && open.begin(proposal)) {
       offer(proposal, attempts);
@@ -240,7 +240,7 @@ public final class CommandOrder<C, R> {
    */
   public long tick(long now) {
     boolean isWaiting = !awaitingKeys.isEmpty() || !ofClients.isEmpty();
-    if ((isWaiting || line.isHolding()) && now >= checkObstacleAt) {
+    if ((isWaiting || queue.isHolding()) && now >= checkObstacleAt) {
       checkObstacleAt = now + OrderedCommandQueue.SHORT_PAUSE;
       Refusal obstacle = forwarding.obstacle();
       if (obstacle != null && (leader != null || obstacle == Refusal.NOT_LEADER)) {
@@ -249,6 +249,6 @@ public final class CommandOrder<C, R> {
       }
     }
     return Math.min(
-        line.deadline(now), isWaiting ? now + OrderedCommandQueue.SHORT_PAUSE : Long.MAX_VALUE);
+        queue.deadline(now), isWaiting ? now + OrderedCommandQueue.SHORT_PAUSE : Long.MAX_VALUE);
   }
 }

@@ -7,10 +7,10 @@ import io.quorate.runtime.request.RefusedRequests;
 
 /**
  * Decides whether a command without an open attempt fails or gets another one. A command of the
- * line waits in its place, and any other with the refused requests.
+ * queue waits in its place, and any other with the refused requests.
  */
 final class CommandRetries<C, R> {
-  final OrderedCommandQueue<C, R> line = new OrderedCommandQueue<>();
+  final OrderedCommandQueue<C, R> queue = new OrderedCommandQueue<>();
   final ClientOrder ofClients = new ClientOrder();
 
   private final CallbackExecutor callbacks;
@@ -43,8 +43,8 @@ final class CommandRetries<C, R> {
       again(command);
     } else if (!command.mayBeApplied() || reason == Refusal.STOPPED) {
       refused.onRefused(command, reason);
-    } else if (command.isInLine) {
-      line.retry(command, OrderedCommandQueue.LONG_PAUSE);
+    } else if (command.keepsPlace) {
+      queue.retry(command, OrderedCommandQueue.LONG_PAUSE);
     } else {
       refused.addForLater(command);
     }
@@ -53,8 +53,8 @@ final class CommandRetries<C, R> {
   /** Proposes a command again soon, unless the cluster has removed this server. */
   void again(PendingProposal<C, R> command) {
     leave(command);
-    if (command.isInLine && !refused.isRemoved()) {
-      line.retry(command, OrderedCommandQueue.SHORT_PAUSE);
+    if (command.keepsPlace && !refused.isRemoved()) {
+      queue.retry(command, OrderedCommandQueue.SHORT_PAUSE);
     } else {
       refused.onRefused(command, Refusal.NOT_LEADER);
     }
@@ -67,14 +67,14 @@ final class CommandRetries<C, R> {
     }
   }
 
-  /** Handles the commands that wait in the line as if they were refused. */
+  /** Handles the commands that wait in the queue as if they were refused. */
   void refuseQueued(Refusal reason) {
-    line.takeQueued().forEach(command -> refuse(command, reason));
+    queue.takeQueued().forEach(command -> refuse(command, reason));
   }
 
   /** Ends the pauses, because the next attempts meet another leader or a new session. */
   void hasten() {
-    line.restart();
+    queue.restart();
     refused.hasten();
   }
 }

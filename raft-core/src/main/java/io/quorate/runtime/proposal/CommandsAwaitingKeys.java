@@ -48,9 +48,9 @@ final class CommandsAwaitingKeys<C, R> {
   }
 
   /** Passes on the commands that need not wait any more, in their order. */
-  void release(RaftCore core, long now, Consumer<PendingProposal<C, R>> line) {
+  void release(RaftCore core, long now, Consumer<PendingProposal<C, R>> queue) {
     if (areKeysOn()) {
-      takeAll().forEach(line);
+      takeAll().forEach(queue);
       return;
     } else if (now < checkAt) {
       return;
@@ -76,7 +76,7 @@ final class CommandsAwaitingKeys<C, R> {
       } else if (scan.holds(command.thread, i)) {
         add(command);
       } else {
-        line.accept(command);
+        queue.accept(command);
       }
     }
   }

@@ -154,7 +154,7 @@ public final class Forwarding {
   }
 
   /** Sends proposals to the leader, in as few messages as possible. */
-  private void send(List<Proposal> proposals, NodeId leader, ForwardingWindow series) {
+  private void send(List<Proposal> proposals, NodeId leader, ForwardingWindow window) {
     CoreStatus status = coreHandle.status();
     if (!leader.equals(status.leader())) {
       // An election has begun in the same batch, perhaps in a later term. A former leader might
@@ -162,18 +162,18 @@ public final class Forwarding {
       refuse(proposals, Refusal.NOT_LEADER);
       return;
     }
-    series.forgetFormerLeaders(status);
+    window.forgetFormerLeaders(status);
     Route route = new Route(status.log(), status.self(), leader, status.term());
     for (int start = 0, end; start < proposals.size(); start = end) {
       end = endOfMessage(proposals, start);
       List<Proposal> part = List.copyOf(proposals.subList(start, end));
-      Propose message = series.next(route, part);
-      if (!series.admits(message)) {
+      Propose message = window.next(route, part);
+      if (!window.admits(message)) {
         // A smaller message behind this one might fit, and would overtake it.
         proposals.subList(start, proposals.size()).forEach(open::onHeldBack);
         return;
       }
-      await(series, message, part, 0);
+      await(window, message, part, 0);
       part.forEach(proposal -> open.onTaken(proposal, status.term()));
       sender.send(List.of(message));
     }
@@ -196,13 +196,13 @@ public final class Forwarding {
   }
 
   private void await(
-      ForwardingWindow series, Propose message, List<Proposal> proposals, int repetitions) {
+      ForwardingWindow window, Propose message, List<Proposal> proposals, int repetitions) {
     long now = workers.nanoTime();
     long pause = Math.max(REPEAT_NANOS, 4 * roundTrip) << Math.min(repetitions, 10);
     long end = now + Math.min(pause, MAX_REPEAT_NANOS);
     long weight = message.weight();
     end += weight < LARGE_BYTES ? 0 : weight * NANOS_PER_BYTE;
-    series.add(new ForwardedMessage(message, weight, proposals, now, end, repetitions));
+    window.add(new ForwardedMessage(message, weight, proposals, now, end, repetitions));
   }
 
   public void onAnswer(ProposeResponse answer) {
@@ -238,48 +238,48 @@ public final class Forwarding {
     return Math.min(tick(single, now), tick(chain, now));
   }
 
-  private long tick(ForwardingWindow series, long now) {
-    for (ForwardedMessage due = series.due(now); due != null; due = series.due(now)) {
-      if (!series.isOvertaken(due) && isOnItsWay(series, due, now)) {
-        series.postpone(due, now + REPEAT_NANOS);
+  private long tick(ForwardingWindow window, long now) {
+    for (ForwardedMessage due = window.due(now); due != null; due = window.due(now)) {
+      if (!window.isOvertaken(due) && isOnItsWay(window, due, now)) {
+        window.postpone(due, now + REPEAT_NANOS);
       } else if (due.waiting(open).isEmpty() && !due.leavesGap(List.of())) {
-        series.remove(due);
+        window.remove(due);
       } else {
-        repeat(series, due);
+        repeat(window, due);
       }
     }
-    return series.deadline();
+    return window.deadline();
   }
 
   /**
    * Returns whether a message or its answer probably waits on a slow link, which has no room for an
    * attempt. All groups of this server share the link.
    */
-  private boolean isOnItsWay(ForwardingWindow series, ForwardedMessage sent, long now) {
+  private boolean isOnItsWay(ForwardingWindow window, ForwardedMessage sent, long now) {
     NodeId leader = sent.message().to();
     BusyLinks links = sender.busyLinks();
     return now - sent.sentAt() < MAX_POSTPONED_NANOS
         && links.isBusy(leader, BUSY_NANOS)
         && (chain.bytes() + single.bytes() >= LARGE_BYTES
             || now < queuedUntil
-            || !links.admitsRepeat(leader, series.isChain() ? series.bytes() : sent.weight()));
+            || !links.admitsRepeat(leader, window.isChain() ? window.bytes() : sent.weight()));
   }
 
   /** Repeats a message and those that are chained to it, as far as that keeps their order. */
-  private void repeat(ForwardingWindow series, ForwardedMessage due) {
+  private void repeat(ForwardingWindow window, ForwardedMessage due) {
     List<Message> messages = new ArrayList<>();
-    long brokenAt = series.brokenAt();
+    long brokenAt = window.brokenAt();
     boolean hasGap = false;
-    for (ForwardedMessage sent : series.removeFrom(due)) {
+    for (ForwardedMessage sent : window.removeFrom(due)) {
       List<Proposal> waiting = sent.waiting(open);
       waiting.forEach(open::onRepeated);
-      hasGap |= series.isChain() && (sent.number() > brokenAt || sent.leavesGap(waiting));
+      hasGap |= window.isChain() && (sent.number() > brokenAt || sent.leavesGap(waiting));
       if (hasGap) {
         open.onGap();
         waiting.forEach(open::onHeldBack);
       } else if (!waiting.isEmpty()) {
-        Propose message = series.next(Route.of(sent.message()), waiting);
-        await(series, message, waiting, due.repetitions() + 1);
+        Propose message = window.next(Route.of(sent.message()), waiting);
+        await(window, message, waiting, due.repetitions() + 1);
         messages.add(message);
       }
     }

@@ -353,7 +353,7 @@ public final class OpenProposals<C, R> {
     }
     rejected.lost();
     retries.again(rejected);
-    retries.line.restart(); // The opening of the next session is pause enough.
+    retries.queue.restart(); // The opening of the next session is pause enough.
   }
 
   /** Fails all commands that may be in the log, because this server now follows another one. */

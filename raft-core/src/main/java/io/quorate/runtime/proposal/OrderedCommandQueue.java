@@ -82,7 +82,7 @@ final class OrderedCommandQueue<C, R> {
       held.removeIf(PendingRequest::isOver);
       purge.done(size());
     }
-    command.isInLine = true;
+    command.keepsPlace = true;
     command.isQueued = true;
     if (!held.isEmpty()) {
       command.isBehindOverload = isOverloaded;
@@ -100,7 +100,7 @@ final class OrderedCommandQueue<C, R> {
     return passed.size() + held.size();
   }
 
-  /** Offers a command of this line again after a pause, ahead of all later ones. */
+  /** Offers a command of this queue again after a pause, ahead of all later ones. */
   void retry(PendingProposal<C, R> command, long pauseNanos) {
     command.isQueued = true;
     command.isRetried = true;
@@ -246,7 +246,7 @@ final class OrderedCommandQueue<C, R> {
 
   private static void requireLegalFlags(PendingProposal<?, ?> command) {
     require(!command.isOfClient(), "a command of a remote client is in the queue", command);
-    require(command.isInLine, "a retry of this command would lose its place", command);
+    require(command.keepsPlace, "a retry of this command would lose its place", command);
     require(
         !command.isBehindOverload || command.state() == PendingProposal.State.WAITING,
         "a command with an attempt would time out as overloaded",

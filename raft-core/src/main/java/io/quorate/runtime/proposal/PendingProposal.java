@@ -115,12 +115,14 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
   private boolean hidden;
 
   /** The command keeps its place in the {@link OrderedCommandQueue}. */
-  boolean isInLine;
+  boolean keepsPlace;
 
-  /** The line must offer the command. One that is {@code WAITING} without this is about to fail. */
+  /**
+   * The queue must offer the command. One that is {@code WAITING} without this is about to fail.
+   */
   boolean isQueued;
 
-  /** The command has needed a retry, so it observes the pauses of the line. */
+  /** The command has needed a retry, so it observes the pauses of the queue. */
   boolean isRetried;
 
   /** The command waits behind one that an overloaded leader has refused. */
