@@ -152,9 +152,9 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
     respond(answer, responder);
   }
 
-  private ClientResponse report(ClientKind audience) {
+  private ClientResponse report(ClientKind clientKind) {
     return reports.computeIfAbsent(
-        audience, any -> Responses.answer(audience.reportAbout(served.api())));
+        clientKind, any -> Responses.answer(clientKind.reportAbout(served.api())));
   }
 
   void close() {

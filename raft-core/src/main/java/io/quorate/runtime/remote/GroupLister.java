@@ -42,7 +42,7 @@ final class GroupLister implements Workers.Handler<Runnable> {
 
   private static final int MAX_DESCRIPTION_CHARS = 500;
 
-  private record Range(GroupId first, int limit, int bytes, ClientKind audience) {}
+  private record Range(GroupId first, int limit, int bytes, ClientKind clientKind) {}
 
   private final NodeId self;
   private final NavigableMap<GroupId, ServedNode<?, ?>> nodes;
@@ -108,7 +108,7 @@ final class GroupLister implements Workers.Handler<Runnable> {
       if (reports.size() == range.limit || bytes >= range.bytes) {
         return new OverviewPage(self, reports, group.getKey(), List.of());
       }
-      Bytes report = range.audience.reportAbout(group.getValue().api());
+      Bytes report = range.clientKind.reportAbout(group.getValue().api());
       reports.put(group.getKey(), report);
       identities.put(group.getKey(), group.getValue().identity());
       ChangeProgress progress = group.getValue().core().changeProgress();
