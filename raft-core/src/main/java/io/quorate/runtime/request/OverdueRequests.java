@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
  * blocks it. Another thread fails them.
  *
  * <p>One thread is enough as long as callbacks return. If a callback blocks for longer than
- * {@link #PATIENCE_NANOS}, another thread starts, so that the remaining requests still end.
+ * {@link #GRACE_NANOS}, another thread starts, so that the remaining requests still end.
  */
 final class OverdueRequests {
   private static final SafeLogger LOG = SafeLogger.limited(OverdueRequests.class);
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final int MAX_THREADS = 64;
 
   private final Workers workers;
@@ -46,7 +46,7 @@ final class OverdueRequests {
 
   /** Starts a thread if requests wait and all threads are blocked. */
   synchronized void startThreadIfBlocked(long now) {
-    boolean blocked = threads == 0 || now - begunAt >= PATIENCE_NANOS;
+    boolean blocked = threads == 0 || now - begunAt >= GRACE_NANOS;
     if (!isEmpty() && blocked && threads < MAX_THREADS) {
       begunAt = now;
       try {
