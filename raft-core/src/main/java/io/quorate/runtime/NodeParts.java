@@ -141,7 +141,7 @@ final class NodeParts<C, R> {
         server.resources,
         server.pace,
         new SnapshotSpace(
-            server.room, node, isWitness, settings.stateMachine() instanceof DurableStateMachine),
+            server.budget, node, isWitness, settings.stateMachine() instanceof DurableStateMachine),
         callbacks,
         observer,
         meters.snapshots(),

@@ -85,13 +85,13 @@ final class NodeResources {
     this.name = parts.node.name();
     this.loop = loop;
     this.parts = parts;
-    StorageRefCount users = parts.server.log.users();
+    StorageRefCount refCount = parts.server.log.refCount();
     ownWorkEnded = CompletableFuture.allOf(logWritten, transfersEnded, digestsStored);
     filesFreed =
-        CompletableFuture.allOf(ownWorkEnded, capturesEnded).thenRun(() -> users.remove(group));
-    ended = CompletableFuture.allOf(filesFreed, callEnded.thenRun(users::removeOther));
-    users.add(group);
-    users.addOther();
+        CompletableFuture.allOf(ownWorkEnded, capturesEnded).thenRun(() -> refCount.remove(group));
+    ended = CompletableFuture.allOf(filesFreed, callEnded.thenRun(refCount::removeOther));
+    refCount.add(group);
+    refCount.addOther();
   }
 
   /**

@@ -160,7 +160,7 @@ public final class NodeStarter {
       throw e;
     } finally {
       // The workers of the node still use the group.
-      shared.log.users().remove(settings.group());
+      shared.log.refCount().remove(settings.group());
     }
   }
 

@@ -42,7 +42,7 @@ final class ServerParts {
   final MemberFeatures memberFeatures;
   final SharedLog log;
   final BackgroundPace pace;
-  final FullDiskSnapshotBudget room = new FullDiskSnapshotBudget();
+  final FullDiskSnapshotBudget budget = new FullDiskSnapshotBudget();
   final ServerHealth health;
   final GroupEventAggregator events;
   final ElectionLimiter elections = new ElectionLimiter();

@@ -270,7 +270,7 @@ public sealed class ServerRuntime permits SingleNodeServer {
 
   /** Returns whether {@link #close} has been called. */
   public final boolean isClosing() {
-    return parts.log.users().isClosing();
+    return parts.log.refCount().isClosing();
   }
 
   /**
@@ -334,12 +334,12 @@ public sealed class ServerRuntime permits SingleNodeServer {
    */
   void reserve(GroupId group) {
     awaitRestart(group);
-    parts.log.users().reserve(group);
+    parts.log.refCount().reserve(group);
     try {
       // Another thread may have closed the node of this group in the meantime.
       awaitRestart(group);
     } catch (Throwable e) {
-      parts.log.users().remove(group);
+      parts.log.refCount().remove(group);
       throw e;
     }
   }
@@ -367,7 +367,7 @@ public sealed class ServerRuntime permits SingleNodeServer {
         parts.log.hasLog(coreHandle.id()));
     nodes.add(node);
     // The server may have been closed while the node started. Then it has not seen this node.
-    parts.log.users().requireOpen();
+    parts.log.refCount().requireOpen();
     ClusterView view = coreHandle.view();
     parts.sender.update(coreHandle.id(), view);
     // Before the update, a new group would look like a stopped one, and a seed would wait for it.
@@ -444,7 +444,7 @@ public sealed class ServerRuntime permits SingleNodeServer {
   }
 
   private void closeAll() {
-    boolean isFirst = parts.log.users().beginClose();
+    boolean isFirst = parts.log.refCount().beginClose();
     parts.health.allClear().close(CLOSE_LIMIT);
     CompletableFuture<?>[] transfers = nodes.running().values().stream()
         .map(NodeRuntime::handOver)

@@ -108,7 +108,7 @@ public final class GroupDataExchange {
   private void answer(NodeId to, Set<GroupId> groups) {
     Map<GroupId, State> states = new TreeMap<>();
     groups.forEach(group -> states.put(group, stateOf(group)));
-    if (!log.users().isClosing()) {
+    if (!log.refCount().isClosing()) {
       send(to, GroupDataMessage.ANSWER, states);
     }
   }

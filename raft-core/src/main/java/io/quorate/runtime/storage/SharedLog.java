@@ -40,7 +40,7 @@ public final class SharedLog {
 
   private final ServerResources resources;
   private final Workers workers;
-  private final StorageRefCount users;
+  private final StorageRefCount refCount;
   private final DiskMonitor disk;
   private final SyncMeter syncs;
   private final LogWriteWorker logWriter;
@@ -61,7 +61,7 @@ public final class SharedLog {
       ServerResources resources, Workers workers, MessageSender sender, Consumer<Input> groups) {
     this.resources = resources;
     this.workers = workers;
-    users = new StorageRefCount(resources);
+    refCount = new StorageRefCount(resources);
     SnapshotStore store = resources.snapshots();
     disk = new DiskMonitor(
         resources.storage(), store == null ? Optional::empty : store::missingFile, workers, groups);
@@ -121,20 +121,20 @@ public final class SharedLog {
   /** Completes the future when all queued writes are durable or have failed. */
   public void finishWrites(CompletableFuture<Void> written) {
     // A server that is being closed completes all writes before it closes the log.
-    if (users.isClosing() || !writer.post(new LogWriteWorker.Barrier(written))) {
+    if (refCount.isClosing() || !writer.post(new LogWriteWorker.Barrier(written))) {
       written.complete(null);
     }
   }
 
   /** Deletes the log and the snapshots of a group that has no node. */
   public void delete(GroupId group) throws IOException {
-    users.reserve(group);
+    refCount.reserve(group);
     try {
       deletion.deleteLog(group);
       stored.remove(group);
       deletion.deleteSnapshots(group);
     } finally {
-      users.remove(group);
+      refCount.remove(group);
     }
   }
 
@@ -163,7 +163,7 @@ public final class SharedLog {
    * storage.
    */
   public boolean mayHaveFormed(GroupId group) throws IOException {
-    if (!users.addOtherIfOpen()) {
+    if (!refCount.addOtherIfOpen()) {
       return true;
     }
     try {
@@ -175,7 +175,7 @@ public final class SharedLog {
               || log.hardState().cluster().isKnown())
           .isPresent();
     } finally {
-      users.removeOther();
+      refCount.removeOther();
     }
   }
 
@@ -184,8 +184,8 @@ public final class SharedLog {
     return loader;
   }
 
-  public StorageRefCount users() {
-    return users;
+  public StorageRefCount refCount() {
+    return refCount;
   }
 
   public DiskMonitor disk() {
@@ -203,8 +203,8 @@ public final class SharedLog {
     if (!isWriterClosed || !isLoaderClosed) {
       LOG.warn("{}: the disk is still busy; the log will be closed afterwards", resources.self());
     }
-    writer.whenEnded(users::removeOther);
-    loader.whenEnded(users::removeOther);
-    users.removeOther();
+    writer.whenEnded(refCount::removeOther);
+    loader.whenEnded(refCount::removeOther);
+    refCount.removeOther();
   }
 }

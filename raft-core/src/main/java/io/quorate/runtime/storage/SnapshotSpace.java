@@ -15,15 +15,15 @@ public final class SnapshotSpace {
   /** Time without a chunk after which a transfer loses its claim. Senders repeat much sooner. */
   private static final long LAPSE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-  private final FullDiskSnapshotBudget room;
+  private final FullDiskSnapshotBudget budget;
   private final CoreHandle coreHandle;
   private final Workers workers;
   private final boolean isWitness;
   private final boolean hasDatabase;
 
   public SnapshotSpace(
-      FullDiskSnapshotBudget room, NodeContext node, boolean isWitness, boolean hasDatabase) {
-    this.room = room;
+      FullDiskSnapshotBudget budget, NodeContext node, boolean isWitness, boolean hasDatabase) {
+    this.budget = budget;
     this.coreHandle = node.core();
     this.workers = node.workers();
     this.isWitness = isWitness;
@@ -52,7 +52,7 @@ public final class SnapshotSpace {
     long rest = chunk.size() - stored;
     long index = chunk.install().snapshot().lastIncluded().index();
     long lapsesAt = workers.nanoTime() + LAPSE_NANOS;
-    room.claim(
+    budget.claim(
         coreHandle.id(), hasDatabase ? rest + chunk.size() : rest, store.usableBytes(), () -> {
           CoreStatus status = coreHandle.status();
           boolean isRestoring = status.snapshot().index() >= index && status.stopReason() == null;
@@ -63,6 +63,6 @@ public final class SnapshotSpace {
 
   /** Ends the claim, because the node is closed. */
   public void release() {
-    room.release(coreHandle.id());
+    budget.release(coreHandle.id());
   }
 }

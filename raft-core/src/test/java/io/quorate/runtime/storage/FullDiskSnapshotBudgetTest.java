@@ -11,13 +11,13 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 class FullDiskSnapshotBudgetTest {
-  private final FullDiskSnapshotBudget room = new FullDiskSnapshotBudget();
+  private final FullDiskSnapshotBudget budget = new FullDiskSnapshotBudget();
   private final Set<Integer> lapsed = new HashSet<>();
   private long free = FullDiskSnapshotBudget.FLOOR_BYTES + 100;
 
   private boolean claim(int group, long bytes) {
     try {
-      room.claim(new GroupId(group), bytes, free, () -> lapsed.contains(group));
+      budget.claim(new GroupId(group), bytes, free, () -> lapsed.contains(group));
       return true;
     } catch (IOException e) {
       assertThat(e).hasMessageContaining("needs " + bytes + " more bytes");
@@ -51,7 +51,7 @@ class FullDiskSnapshotBudgetTest {
     assertThat(claim(1, 100)).isTrue();
     lapsed.add(1);
     assertThat(claim(2, 100)).isTrue();
-    room.release(new GroupId(2));
+    budget.release(new GroupId(2));
     assertThat(claim(3, 100)).isTrue();
   }
 

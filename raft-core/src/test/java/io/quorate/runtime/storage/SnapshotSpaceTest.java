@@ -42,7 +42,7 @@ class SnapshotSpaceTest {
       new SnapshotMetadata(new EntryId(5, 1), MEMBERS, 0);
   private static final long SIZE = 1000;
 
-  private final FullDiskSnapshotBudget room = new FullDiskSnapshotBudget();
+  private final FullDiskSnapshotBudget budget = new FullDiskSnapshotBudget();
   private final SteppedWorkers workers = new SteppedWorkers();
   private final RaftCore core;
   private final NodeContext node;
@@ -79,14 +79,14 @@ class SnapshotSpaceTest {
   }
 
   private SnapshotSpace plainSpace() {
-    return new SnapshotSpace(room, node, /* isWitness= */ false, /* hasDatabase= */ false);
+    return new SnapshotSpace(budget, node, /* isWitness= */ false, /* hasDatabase= */ false);
   }
 
   /** Returns the number of bytes that another group must leave to this one. */
   private long claimed() {
     for (long bytes = 0; ; bytes++) {
       try {
-        room.claim(new GroupId(7), 1, FullDiskSnapshotBudget.FLOOR_BYTES + 1 + bytes, () -> true);
+        budget.claim(new GroupId(7), 1, FullDiskSnapshotBudget.FLOOR_BYTES + 1 + bytes, () -> true);
         return bytes;
       } catch (IOException e) {
         assertThat(bytes).isLessThan(2 * SIZE);
@@ -109,7 +109,9 @@ class SnapshotSpaceTest {
   @DisplayName("a state in a database claims the size of the snapshot once more")
   void claimsTheDatabase() throws IOException {
     receive(
-        new SnapshotSpace(room, node, /* isWitness= */ false, /* hasDatabase= */ true), 400, false);
+        new SnapshotSpace(budget, node, /* isWitness= */ false, /* hasDatabase= */ true),
+        400,
+        false);
 
     assertThat(claimed()).isEqualTo(600 + SIZE);
   }
@@ -118,7 +120,7 @@ class SnapshotSpaceTest {
   @DisplayName("a witness, a shared snapshot and a disk with room claim nothing")
   void claimsNothing() throws IOException {
     receive(
-        new SnapshotSpace(room, node, /* isWitness= */ true, /* hasDatabase= */ false), 0, false);
+        new SnapshotSpace(budget, node, /* isWitness= */ true, /* hasDatabase= */ false), 0, false);
     receive(plainSpace(), 0, true);
     core.step(0, new Input.DiskFull(false));
     receive(plainSpace(), 0, false);
