@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If workers wait and the {@link PoolSize} allows more threads, a <i>spare</i> thread monitors
  * the queue. It joins the pool if the queue stands still, and ends if the queue is empty. It
- * monitors at least once for the pool's patience, so that short bursts do not each start a thread.
- * A pool that has grown keeps only one idle thread, until it has its usual size again.
+ * monitors at least once in each {@link PoolSize#growAfter}, so that short bursts do not each start
+ * a thread. A pool that has grown keeps only one idle thread, until it has its usual size again.
  *
  * <p>The threads start with the first worker and end with the last one, and nothing else ends them.
  * Any allocation can fail if the heap is full, so each change of the state either cannot fail or is
@@ -177,7 +177,7 @@ final class WorkerPool {
         // An empty queue does not stand still.
         seen = ready.isEmpty() ? -1 : taken;
       }
-      LockSupport.parkNanos(this, size.patience().toNanos());
+      LockSupport.parkNanos(this, size.growAfter().toNanos());
       hasWaited = true;
     }
   }
