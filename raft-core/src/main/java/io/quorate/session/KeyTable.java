@@ -51,9 +51,9 @@ final class KeyTable {
   /** Forgets the keys that have ended at the time of an entry. */
   void expire(long time) {
     while (first < byAge.size() && time - byAge.get(first).time() >= limits.keepMillis()) {
-      KeyTableEntry use = byAge.set(first++, KeyTableEntry.ENDED);
-      byKey.remove(use);
-      resultBytes -= use.resultBytes();
+      KeyTableEntry keyEntry = byAge.set(first++, KeyTableEntry.ENDED);
+      byKey.remove(keyEntry);
+      resultBytes -= keyEntry.resultBytes();
     }
     if (first > byKey.size() / 4) {
       byAge.subList(0, first).clear();
@@ -63,24 +63,24 @@ final class KeyTable {
 
   /** Decides whether the state machine applies a command. If so, its key is in use from now on. */
   SessionDecision decide(LogEntry entry) {
-    KeyTableEntry use = KeyTableEntry.of(entry);
-    KeyTableEntry earlier = byKey.get(use);
+    KeyTableEntry keyEntry = KeyTableEntry.of(entry);
+    KeyTableEntry earlier = byKey.get(keyEntry);
     if (earlier != null) {
-      return earlier.hasSameCommand(use)
+      return earlier.hasSameCommand(keyEntry)
           ? new SessionDecision.Repeat(earlier.result())
           : SessionDecision.KeyRefused.REUSED;
     }
     if (byKey.size() >= limits.maxKeys()) {
       return SessionDecision.KeyRefused.NO_ROOM;
     }
-    add(use);
+    add(keyEntry);
     return APPLY;
   }
 
-  private void add(KeyTableEntry use) {
-    byKey.put(use, use);
-    byAge.add(use);
-    resultBytes += use.resultBytes();
+  private void add(KeyTableEntry keyEntry) {
+    byKey.put(keyEntry, keyEntry);
+    byAge.add(keyEntry);
+    resultBytes += keyEntry.resultBytes();
   }
 
   /** Keeps the result of the command that was allowed last, if there is room for it. */
@@ -108,7 +108,7 @@ final class KeyTable {
 
   /** Returns the room for further keys, or null if there is plenty. */
   @Nullable
-  KeyTableCapacity room() {
+  KeyTableCapacity capacity() {
     int nearlyAll =
         (int) Math.max(1, (long) limits.maxKeys() * KeyTableCapacity.NEARLY_FULL_PERCENT / 100);
     return byKey.size() < nearlyAll
@@ -150,11 +150,11 @@ final class KeyTable {
     }
     KeyTable table = new KeyTable(limits);
     for (int i = 0; i < count; i++) {
-      KeyTableEntry use = KeyTableEntry.readFrom(source);
-      if (use == null || table.byKey.containsKey(use)) {
+      KeyTableEntry keyEntry = KeyTableEntry.readFrom(source);
+      if (keyEntry == null || table.byKey.containsKey(keyEntry)) {
         throw new IllegalArgumentException("invalid idempotency key number " + i);
       }
-      table.add(use);
+      table.add(keyEntry);
     }
     return table;
   }

@@ -78,17 +78,17 @@ final class KeyTableEntry implements Comparable<KeyTableEntry> {
 
   /** Returns the use that {@link #writeTo} wrote, or null if the size of its result is invalid. */
   static @Nullable KeyTableEntry readFrom(ByteBuffer source) {
-    KeyTableEntry use =
+    KeyTableEntry keyEntry =
         new KeyTableEntry(source.getLong(), source.getLong(), source.getLong(), source.getLong());
     int size = source.getInt();
     if (size < -1 || size > Math.min(source.remaining(), KeyTable.MAX_RESULT_BYTES)) {
       return null;
     }
     if (size >= 0) {
-      use.result = new byte[size];
-      source.get(use.result);
+      keyEntry.result = new byte[size];
+      source.get(keyEntry.result);
     }
-    return use;
+    return keyEntry;
   }
 
   @Override
@@ -98,7 +98,7 @@ final class KeyTableEntry implements Comparable<KeyTableEntry> {
 
   @Override
   public boolean equals(@Nullable Object other) {
-    return other instanceof KeyTableEntry use && high == use.high && low == use.low;
+    return other instanceof KeyTableEntry keyEntry && high == keyEntry.high && low == keyEntry.low;
   }
 
   @Override

@@ -129,8 +129,8 @@ public final class SessionTable {
   }
 
   /** Returns the room for further idempotency keys, or null if there is plenty. */
-  public @Nullable KeyTableCapacity keyRoom() {
-    return keys == null ? null : keys.room();
+  public @Nullable KeyTableCapacity keyCapacity() {
+    return keys == null ? null : keys.capacity();
   }
 
   /** Keeps the result of the last command, which has a key, if there is room for it. */

@@ -46,12 +46,12 @@ public final class SessionTableSnapshot {
     target.write(head, 0, head.length);
     ByteBuffer part = ByteBuffer.allocate(Math.min(PART_BYTES, size() - head.length));
     for (Object key : keys) {
-      KeyTableEntry use = (KeyTableEntry) key;
-      if (part.remaining() < KeyTableEntry.HEADER_BYTES + use.resultBytes()) {
+      KeyTableEntry keyEntry = (KeyTableEntry) key;
+      if (part.remaining() < KeyTableEntry.HEADER_BYTES + keyEntry.resultBytes()) {
         target.write(part.array(), 0, part.position());
         part.clear();
       }
-      use.writeTo(part);
+      keyEntry.writeTo(part);
     }
     target.write(part.array(), 0, part.position());
   }

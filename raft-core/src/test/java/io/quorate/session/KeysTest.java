@@ -140,11 +140,13 @@ class KeysTest {
     for (int key = 0; key < 7; key++, time++) {
       apply("key " + key, RESULT);
     }
-    assertThat(table.keyRoom()).isNull();
+    assertThat(table.keyCapacity()).isNull();
     apply("eighth", RESULT);
-    assertThat(table.keyRoom()).isEqualTo(new KeyTableCapacity(new KeyLimits(100, 10), 1100, 0));
+    assertThat(table.keyCapacity())
+        .isEqualTo(new KeyTableCapacity(new KeyLimits(100, 10), 1100, 0));
     limit(100, 5);
-    assertThat(table.keyRoom()).isEqualTo(new KeyTableCapacity(new KeyLimits(100, 5), 1104, 1103));
+    assertThat(table.keyCapacity())
+        .isEqualTo(new KeyTableCapacity(new KeyLimits(100, 5), 1104, 1103));
     time = 1102;
     assertThat(table.decide(command("next", "a"))).isEqualTo(NO_ROOM);
     time = 1103;

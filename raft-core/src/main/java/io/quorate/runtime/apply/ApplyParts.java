@@ -117,8 +117,8 @@ public final class ApplyParts<C, R> implements AutomaticEntries.Needs {
   }
 
   /** Returns the room for further idempotency keys, or null if there is plenty. */
-  public @Nullable KeyTableCapacity keyRoom() {
-    return commands.keyRoom();
+  public @Nullable KeyTableCapacity keyCapacity() {
+    return commands.keyCapacity();
   }
 
   /** Returns whether the state contains the entry that switches the idempotency keys on. */

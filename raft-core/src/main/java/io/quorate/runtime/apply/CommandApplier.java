@@ -74,7 +74,7 @@ final class CommandApplier<C, R> {
   private volatile @Nullable KeyLimits keyLimits;
 
   /** Room for further keys after the last batch, or null if there is plenty. For any thread. */
-  private volatile @Nullable KeyTableCapacity keyRoom;
+  private volatile @Nullable KeyTableCapacity keyCapacity;
 
   /** Index of the last command whose result this node has kept for its key, or 0. */
   private long lastResultIndex;
@@ -118,7 +118,7 @@ final class CommandApplier<C, R> {
     this.sessions = restored.sessions();
     this.skipped = sessions.skipped();
     this.keyLimits = sessions.keyLimits();
-    this.keyRoom = sessions.keyRoom();
+    this.keyCapacity = sessions.keyCapacity();
     this.begunIndex = lastIndex;
   }
 
@@ -140,7 +140,7 @@ final class CommandApplier<C, R> {
     keyLimits = restored.keyLimits();
     lastIndex = snapshot.lastIncluded().index();
     lastTerm = snapshot.lastIncluded().term();
-    keyRoom = restored.keyRoom();
+    keyCapacity = restored.keyCapacity();
     begunIndex = lastIndex;
   }
 
@@ -188,9 +188,9 @@ final class CommandApplier<C, R> {
     }
   }
 
-  /** Makes the present state known to {@link #deadline} and {@link #keyRoom}. */
+  /** Makes the present state known to {@link #deadline} and {@link #keyCapacity}. */
   void publish() throws NodeFailure {
-    keyRoom = sessions.keyRoom();
+    keyCapacity = sessions.keyCapacity();
     try {
       timers.publish();
     } catch (ClosedException e) {
@@ -276,11 +276,11 @@ final class CommandApplier<C, R> {
   /** Returns the answer to a command whose key is refused. A full table tells when it has room. */
   private Runnable refusal(
       LogEntry entry, SessionDecision.KeyRefused refused, PendingProposal<C, R> proposal) {
-    KeyTableCapacity room = sessions.keyRoom();
-    if (room == null || refused != SessionDecision.KeyRefused.NO_ROOM) {
+    KeyTableCapacity capacity = sessions.keyCapacity();
+    if (capacity == null || refused != SessionDecision.KeyRefused.NO_ROOM) {
       return () -> proposal.failBecause(refused);
     }
-    long millis = Math.max(1, room.fullUntil() - entry.time());
+    long millis = Math.max(1, capacity.fullUntil() - entry.time());
     return () -> proposal.fail(RaftException.withReason(
         FailureReason.KEYS_FULL,
         new OverloadedException(refused.reason(), Duration.ofMillis(millis))));
@@ -515,8 +515,8 @@ final class CommandApplier<C, R> {
   }
 
   @Nullable
-  KeyTableCapacity keyRoom() {
-    return keyRoom;
+  KeyTableCapacity keyCapacity() {
+    return keyCapacity;
   }
 
   long appliedIndex() {

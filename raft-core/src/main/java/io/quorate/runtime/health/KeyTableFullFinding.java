@@ -32,17 +32,17 @@ final class KeyTableFullFinding {
    *
    * @param time time that the next entry would have
    */
-  static @Nullable Finding find(NodeId self, @Nullable KeyTableCapacity room, long time) {
-    if (room == null || time >= room.nearlyFullUntil()) {
+  static @Nullable Finding find(NodeId self, @Nullable KeyTableCapacity capacity, long time) {
+    if (capacity == null || time >= capacity.nearlyFullUntil()) {
       return null;
     }
-    KeyLimits limits = room.limits();
+    KeyLimits limits = capacity.limits();
     BigDecimal perSecond = BigDecimal.valueOf(1000L * limits.maxKeys())
         .divide(BigDecimal.valueOf(limits.keepMillis()), DIGITS);
     return new Finding(
         KIND,
         self,
-        time < room.fullUntil()
+        time < capacity.fullUntil()
             ? "All " + limits.maxKeys() + " idempotency keys are in use, so new ones are refused."
             : NEARLY_FULL + limits.maxKeys() + " idempotency keys are in use.",
         "Raise maxKeys or shorten the time for which keys are kept, on all servers. The present"
