@@ -63,7 +63,7 @@ public final class RocksDbLogStorage implements LogStorage {
   private static final SafeLogger LOG = SafeLogger.of(RocksDbLogStorage.class);
 
   /** Time for which {@link #close} waits for running calls. */
-  private static final Duration CLOSE_PATIENCE = Duration.ofMinutes(1);
+  private static final Duration CLOSE_TIMEOUT = Duration.ofMinutes(1);
 
   private final DataDirectory directory;
   private final RocksDbOptions options;
@@ -352,7 +352,7 @@ public final class RocksDbLogStorage implements LogStorage {
 
   @Override
   public void close() throws IOException {
-    close(CLOSE_PATIENCE);
+    close(CLOSE_TIMEOUT);
   }
 
   /**
@@ -363,10 +363,10 @@ public final class RocksDbLogStorage implements LogStorage {
    * @throws IOException if closing fails, or if a call is still running after this time. The
    *     database then stays open until the call ends.
    */
-  void close(Duration patience) throws IOException {
+  void close(Duration timeout) throws IOException {
     CompletableFuture<?> released =
         CompletableFuture.runAsync(this::release, RocksDbLogStorage::startClosing);
-    if (!Waits.awaitUninterruptibly(released, patience.toNanos())) {
+    if (!Waits.awaitUninterruptibly(released, timeout.toNanos())) {
       String message = "the log storage " + directory.path()
           + " stays open and locked, because a call has not ended; it is closed after that call";
       LOG.warn(message);
