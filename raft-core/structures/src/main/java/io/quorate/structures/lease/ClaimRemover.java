@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClaimRemover {
   /** Time beyond a lease for which a cancellation is retried. Then the claim has expired anyway. */
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   /** Further withdrawals share a command, or many would exhaust the reserve of urgent commands. */
   public static final int MAX_WITHDRAWALS_IN_FLIGHT = 16;
@@ -33,7 +33,7 @@ public final class ClaimRemover {
   private final Scheduler scheduler;
   private final long owner;
   private final long pauseNanos;
-  private final long patienceNanos;
+  private final long timeoutNanos;
   private final WriteBarrier writes = new WriteBarrier();
 
   /** The numbers of the claims that may still be in the state, and await the next attempt. */
@@ -58,7 +58,7 @@ public final class ClaimRemover {
     this.scheduler = scheduler;
     this.owner = owner;
     this.pauseNanos = lease.toNanos() / 20;
-    this.patienceNanos = lease.plus(PATIENCE).toNanos();
+    this.timeoutNanos = lease.plus(TIMEOUT).toNanos();
   }
 
   /** Notes a write that has just begun, so that no later release overtakes it. */
@@ -111,7 +111,7 @@ public final class ClaimRemover {
     return CompletableFuture.allOf(open.toArray(CompletableFuture<?>[]::new));
   }
 
-  /** Lets the patience begin only when the longest lease of a handle has passed. */
+  /** Lets the timeout begin only when the longest lease of a handle has passed. */
   private synchronized void retryForLong(long number) {
     failingSince.put(number, scheduler.nanos() + Bounds.MAX_HANDLE_LEASE.toNanos());
   }
@@ -206,7 +206,7 @@ public final class ClaimRemover {
     boolean mayRepeat = failure != null && Failures.isTransient(failure);
     long now = scheduler.nanos();
     for (long number : numbers) {
-      if (mayRepeat && now - failingSince.computeIfAbsent(number, first -> now) < patienceNanos) {
+      if (mayRepeat && now - failingSince.computeIfAbsent(number, first -> now) < timeoutNanos) {
         cancelLater(number);
       } else {
         failingSince.remove(number);

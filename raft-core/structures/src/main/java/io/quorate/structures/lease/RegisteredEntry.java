@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * the claim, and when the {@link RemovalWatcher} asks for one.
  */
 public final class RegisteredEntry implements Scope.Activity {
-  private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(3);
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
 
   private final RegistrationContext context;
   private final Scope scope;
@@ -117,7 +117,7 @@ public final class RegisteredEntry implements Scope.Activity {
   public void close() {
     CompletableFuture<?> removed = endWith(new IllegalStateException("the registration is closed"));
     if (!scope.scheduler().isCallbackThread()) {
-      scope.awaitBriefly(removed, CLOSE_PATIENCE);
+      scope.awaitBriefly(removed, CLOSE_TIMEOUT);
     }
   }
 

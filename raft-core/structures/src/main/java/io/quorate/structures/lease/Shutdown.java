@@ -24,7 +24,7 @@ public final class Shutdown {
   private static final Duration STEP = Duration.ofSeconds(3);
 
   /** Twice the time of all steps. It matters only if the timer has failed. */
-  public static final Duration PATIENCE = GRACE.plus(STEP).plus(STEP).multipliedBy(2);
+  public static final Duration TIMEOUT = GRACE.plus(STEP).plus(STEP).multipliedBy(2);
 
   /** A thread that ends with a lock tells nobody, so the first step polls. */
   private static final Duration POLL = Duration.ofMillis(10);

@@ -258,7 +258,7 @@ public final class Session {
       CompletableFuture<?> unused =
           done.thenRunAsync(this::finishClose, scheduler.leaseCallbacks());
     } else {
-      scope.awaitBriefly(done, Shutdown.PATIENCE);
+      scope.awaitBriefly(done, Shutdown.TIMEOUT);
       finishClose();
     }
   }
