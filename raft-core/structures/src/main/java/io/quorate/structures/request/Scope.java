@@ -123,8 +123,8 @@ public final class Scope {
   }
 
   /** Waits for any outcome of a cleanup, without regard to interrupts. */
-  public void awaitBriefly(CompletableFuture<?> cleanup, Duration patience) {
-    if (!isLibraryThread() && !Waits.awaitUninterruptibly(cleanup, patience.toNanos())) {
+  public void awaitBriefly(CompletableFuture<?> cleanup, Duration timeout) {
+    if (!isLibraryThread() && !Waits.awaitUninterruptibly(cleanup, timeout.toNanos())) {
       log.debug("A release is not confirmed, so its lease may have to expire");
     }
   }
