@@ -34,7 +34,7 @@ import java.util.function.BooleanSupplier;
  */
 final class FirstStartRun implements AutoCloseable {
   private static final long CHAOS_MILLIS = 30_000;
-  private static final long PATIENCE_MILLIS = 60_000;
+  private static final long TIMEOUT_MILLIS = 60_000;
 
   private final SplittableRandom random;
   private final VirtualTime time = new VirtualTime();
@@ -138,7 +138,7 @@ final class FirstStartRun implements AutoCloseable {
     network.mend();
     network.endWeather();
     servers.ids().forEach(this::start);
-    if (!runUntil(this::isOneCluster, PATIENCE_MILLIS)) {
+    if (!runUntil(this::isOneCluster, TIMEOUT_MILLIS)) {
       throw new AssertionError("the servers do not form one cluster: " + this);
     }
     long acknowledged = commands.stream()

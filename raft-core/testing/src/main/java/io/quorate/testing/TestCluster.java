@@ -67,7 +67,7 @@ import java.util.function.UnaryOperator;
  */
 public final class TestCluster<C, R, S extends StateMachine<C, R>> implements AutoCloseable {
   private static final SafeLogger LOG = SafeLogger.of(TestCluster.class);
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration WAIT_TIMEOUT = Duration.ofMinutes(1);
 
   private final VirtualTime time;
   private final long seed;
@@ -289,9 +289,9 @@ public final class TestCluster<C, R, S extends StateMachine<C, R>> implements Au
    *     message contains the seed and the status of each server
    */
   public void runUntil(BooleanSupplier condition) {
-    if (!runUntil(condition, PATIENCE)) {
+    if (!runUntil(condition, WAIT_TIMEOUT)) {
       throw new AssertionError(
-          "the condition is still false after " + PATIENCE.toSeconds() + " s; " + this);
+          "the condition is still false after " + WAIT_TIMEOUT.toSeconds() + " s; " + this);
     }
   }
 
