@@ -38,7 +38,7 @@ final class TransportRig implements Closeable {
   private static final int GROUPS = 6;
 
   private final Fixture fixture;
-  private final Duration patience;
+  private final Duration waitTimeout;
   private final List<Station> stations = new ArrayList<>();
 
   TransportRig(Fixture fixture) {
@@ -46,8 +46,8 @@ final class TransportRig implements Closeable {
   }
 
   /** Creates a rig that repeats a message for this time. */
-  TransportRig(Fixture fixture, Duration patience) {
-    this.patience = patience;
+  TransportRig(Fixture fixture, Duration waitTimeout) {
+    this.waitTimeout = waitTimeout;
     this.fixture = fixture;
   }
 
@@ -163,7 +163,7 @@ final class TransportRig implements Closeable {
       long begin = System.nanoTime();
       transport.send(batch);
       while (!attempt.succeeds()) {
-        if (System.nanoTime() - begin >= patience.toNanos()) {
+        if (System.nanoTime() - begin >= waitTimeout.toNanos()) {
           throw new AssertionError(failure.get());
         }
         transport.send(batch);
