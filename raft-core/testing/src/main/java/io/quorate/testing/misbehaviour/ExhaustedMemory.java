@@ -38,7 +38,7 @@ final class ExhaustedMemory {
           // The outcome of this command is unknown.
         }
       }
-      leader.trap().remove();
+      leader.trigger().remove();
       awaitMemory();
       cluster.await("a server neither works nor reports that it has stopped", () -> {
         cluster.replace(Server::hasFailed);
@@ -51,16 +51,16 @@ final class ExhaustedMemory {
   /** Returns when the application of this server has used up all memory. */
   private static void exhaust(Cluster cluster, Server server)
       throws IOException, InterruptedException {
-    MisbehaviourTrigger trap = server.trap();
+    MisbehaviourTrigger trigger = server.trigger();
     // Once the command is proposed, there may be no memory for these objects.
     String command = JournalStateMachine.MARK + cluster.callers().nextCommand();
     String otherwise = "the application did not misbehave";
-    Cluster.Condition hasSprung = trap::hasSprung;
+    Cluster.Condition hasSprung = trigger::hasSprung;
     // The first calls load the classes.
     LockSupport.parkNanos(1);
     awaitMemory();
 
-    trap.set(UserCode.APPLY, Misbehaviour.EXHAUST_MEMORY);
+    trigger.set(UserCode.APPLY, Misbehaviour.EXHAUST_MEMORY);
     try {
       CompletableFuture<?> unused = cluster.callers().propose(server, command);
     } catch (OutOfMemoryError e) {
@@ -68,7 +68,7 @@ final class ExhaustedMemory {
     }
     cluster.await(otherwise, hasSprung);
     // The act always ends. Its duration depends only on the garbage collector.
-    while (!trap.hasThrown()) {
+    while (!trigger.hasThrown()) {
       LockSupport.parkNanos(1_000_000);
     }
   }

@@ -39,12 +39,12 @@ final class JournalStateMachine implements StateMachine<String, Integer>, Codec<
       new Unprintable(new IllegalStateException("no message")),
       new Unprintable(new Unprintable(new IllegalStateException("no message"))));
 
-  private final MisbehaviourTrigger trap;
+  private final MisbehaviourTrigger trigger;
   private final List<String> commands = new ArrayList<>();
   private final AtomicInteger openCaptures = new AtomicInteger();
 
-  JournalStateMachine(MisbehaviourTrigger trap) {
-    this.trap = trap;
+  JournalStateMachine(MisbehaviourTrigger trigger) {
+    this.trigger = trigger;
   }
 
   /** Returns all commands. Only queries of the node call this method. */
@@ -98,13 +98,13 @@ final class JournalStateMachine implements StateMachine<String, Integer>, Codec<
 
   private void pass(UserCode code, String command) {
     if (command.startsWith(MARK)) {
-      trap.pass(code);
+      trigger.pass(code);
     }
   }
 
   @Override
   public Capture snapshot() {
-    trap.pass(UserCode.SNAPSHOT);
+    trigger.pass(UserCode.SNAPSHOT);
     List<String> captured = commands();
     openCaptures.incrementAndGet();
     return new Capture() {
@@ -119,13 +119,13 @@ final class JournalStateMachine implements StateMachine<String, Integer>, Codec<
         data.flush();
         zip.finish();
         out.write(new byte[PADDING]);
-        trap.pass(UserCode.WRITE_CAPTURE, data);
+        trigger.pass(UserCode.WRITE_CAPTURE, data);
       }
 
       @Override
       public void close() {
         openCaptures.decrementAndGet();
-        trap.pass(UserCode.CLOSE_CAPTURE);
+        trigger.pass(UserCode.CLOSE_CAPTURE);
       }
     };
   }
@@ -138,7 +138,7 @@ final class JournalStateMachine implements StateMachine<String, Integer>, Codec<
     for (int i = 0; i < size; i++) {
       commands.add(data.readUTF());
     }
-    trap.pass(UserCode.RESTORE, data);
-    trap.pass(UserCode.RESTORE_AT_START, data);
+    trigger.pass(UserCode.RESTORE, data);
+    trigger.pass(UserCode.RESTORE_AT_START, data);
   }
 }

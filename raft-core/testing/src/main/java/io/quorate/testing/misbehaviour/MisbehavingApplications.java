@@ -153,7 +153,7 @@ public final class MisbehavingApplications {
   private static List<MisbehaviourCase> rows(
       String finding, UserCode code, Who who, Outcome outcome, Misbehaviour... acts) {
     return Arrays.stream(acts)
-        .map(act -> new MisbehaviourCase(finding, code, act, who, outcome))
+        .map(misbehaviour -> new MisbehaviourCase(finding, code, misbehaviour, who, outcome))
         .toList();
   }
 }

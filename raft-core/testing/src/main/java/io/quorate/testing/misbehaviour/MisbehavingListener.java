@@ -10,34 +10,34 @@ import org.jspecify.annotations.Nullable;
 
 /** A listener that can misbehave. */
 final class MisbehavingListener implements RaftListener {
-  private final MisbehaviourTrigger trap;
+  private final MisbehaviourTrigger trigger;
 
-  MisbehavingListener(MisbehaviourTrigger trap) {
-    this.trap = trap;
+  MisbehavingListener(MisbehaviourTrigger trigger) {
+    this.trigger = trigger;
   }
 
   @Override
   public void onRole(RaftRole role, long term, @Nullable NodeId leader) {
-    trap.pass(UserCode.LISTENER);
+    trigger.pass(UserCode.LISTENER);
   }
 
   @Override
   public void onSteppedDown(long term, String reason) {
-    trap.pass(UserCode.LISTENER);
+    trigger.pass(UserCode.LISTENER);
   }
 
   @Override
   public void onConfiguration(ClusterConfiguration configuration) {
-    trap.pass(UserCode.LISTENER);
+    trigger.pass(UserCode.LISTENER);
   }
 
   @Override
   public void onConfigurationCommitted(ClusterConfiguration configuration, long index) {
-    trap.pass(UserCode.LISTENER);
+    trigger.pass(UserCode.LISTENER);
   }
 
   @Override
   public void onSnapshot(SnapshotMetadata snapshot) {
-    trap.pass(UserCode.LISTENER);
+    trigger.pass(UserCode.LISTENER);
   }
 }

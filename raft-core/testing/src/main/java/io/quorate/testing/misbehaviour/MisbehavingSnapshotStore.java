@@ -16,28 +16,28 @@ import java.util.Set;
 /** A snapshot store whose methods can misbehave. */
 final class MisbehavingSnapshotStore implements SnapshotStore {
   private final SnapshotStore store;
-  private final MisbehaviourTrigger trap;
+  private final MisbehaviourTrigger trigger;
 
-  MisbehavingSnapshotStore(SnapshotStore store, MisbehaviourTrigger trap) {
+  MisbehavingSnapshotStore(SnapshotStore store, MisbehaviourTrigger trigger) {
     this.store = store;
-    this.trap = trap;
+    this.trigger = trigger;
   }
 
   @Override
   public List<StoredSnapshot> list(GroupId group) throws IOException {
-    trap.pass(UserCode.STORE_LIST);
+    trigger.pass(UserCode.STORE_LIST);
     return store.list(group);
   }
 
   @Override
   public SnapshotSink create(GroupId group, SnapshotMetadata metadata) throws IOException {
-    trap.pass(UserCode.STORE_CREATE);
+    trigger.pass(UserCode.STORE_CREATE);
     return new Sink(store.create(group, metadata));
   }
 
   @Override
   public SnapshotSink receive(GroupId group, StoredSnapshot snapshot) throws IOException {
-    trap.pass(UserCode.STORE_RECEIVE);
+    trigger.pass(UserCode.STORE_RECEIVE);
     return store.receive(group, snapshot);
   }
 
@@ -49,7 +49,7 @@ final class MisbehavingSnapshotStore implements SnapshotStore {
   @Override
   public byte[] read(GroupId group, StoredSnapshot snapshot, long offset, int length)
       throws IOException {
-    trap.pass(UserCode.STORE_READ);
+    trigger.pass(UserCode.STORE_READ);
     return store.read(group, snapshot, offset, length);
   }
 
@@ -101,7 +101,7 @@ final class MisbehavingSnapshotStore implements SnapshotStore {
   @Override
   public void close() throws IOException {
     store.close();
-    trap.pass(UserCode.CLOSE_STORE);
+    trigger.pass(UserCode.CLOSE_STORE);
   }
 
   private final class Sink extends SnapshotSink {
@@ -113,13 +113,13 @@ final class MisbehavingSnapshotStore implements SnapshotStore {
 
     @Override
     public void write(int b) throws IOException {
-      trap.pass(UserCode.STORE_WRITE);
+      trigger.pass(UserCode.STORE_WRITE);
       sink.write(b);
     }
 
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
-      trap.pass(UserCode.STORE_WRITE);
+      trigger.pass(UserCode.STORE_WRITE);
       sink.write(bytes, offset, length);
     }
 
@@ -130,7 +130,7 @@ final class MisbehavingSnapshotStore implements SnapshotStore {
 
     @Override
     public StoredSnapshot publish() throws IOException {
-      trap.pass(UserCode.STORE_PUBLISH);
+      trigger.pass(UserCode.STORE_PUBLISH);
       return sink.publish();
     }
 

@@ -12,11 +12,11 @@ import java.util.List;
 /** A transport whose {@link #send} can misbehave. */
 final class MisbehavingTransport implements Transport {
   private final Transport transport;
-  private final MisbehaviourTrigger trap;
+  private final MisbehaviourTrigger trigger;
 
-  MisbehavingTransport(Transport transport, MisbehaviourTrigger trap) {
+  MisbehavingTransport(Transport transport, MisbehaviourTrigger trigger) {
     this.transport = transport;
-    this.trap = trap;
+    this.trigger = trigger;
   }
 
   @Override
@@ -31,7 +31,7 @@ final class MisbehavingTransport implements Transport {
 
   @Override
   public void send(List<Message> messages) {
-    trap.pass(UserCode.SEND);
+    trigger.pass(UserCode.SEND);
     transport.send(messages);
   }
 
@@ -58,6 +58,6 @@ final class MisbehavingTransport implements Transport {
   @Override
   public void close() {
     transport.close();
-    trap.pass(UserCode.CLOSE_TRANSPORT);
+    trigger.pass(UserCode.CLOSE_TRANSPORT);
   }
 }

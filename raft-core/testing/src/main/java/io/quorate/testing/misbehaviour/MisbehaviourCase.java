@@ -7,7 +7,8 @@ package io.quorate.testing.misbehaviour;
  * @param finding the code of the defect that this row would have found, or an empty string
  * @param code the code that misbehaves
  */
-record MisbehaviourCase(String finding, UserCode code, Misbehaviour act, Who who, Outcome outcome) {
+record MisbehaviourCase(
+    String finding, UserCode code, Misbehaviour misbehaviour, Who who, Outcome outcome) {
   /** The servers whose application misbehaves. */
   enum Who {
     LEADER("the leader"),
@@ -41,13 +42,13 @@ record MisbehaviourCase(String finding, UserCode code, Misbehaviour act, Who who
   Timing timing() {
     boolean changesLeader = outcome == Outcome.OTHER_LEADS
         || (outcome == Outcome.STOPS && who == Who.LEADER)
-        || act == Misbehaviour.CALL_NODE;
+        || misbehaviour == Misbehaviour.CALL_NODE;
     return changesLeader ? Timing.FAILOVER : Timing.STEADY;
   }
 
   @Override
   public String toString() {
     String prefix = finding.isEmpty() ? "" : "finding " + finding + ": ";
-    return prefix + code + " on " + who.words + " " + act + ": " + outcome.words;
+    return prefix + code + " on " + who.words + " " + misbehaviour + ": " + outcome.words;
   }
 }

@@ -47,16 +47,16 @@ final class MisbehaviourCheck {
     CompletableFuture<?> provoked = provoke();
     // Waits for one server only. A majority can decide that a command has failed before the last
     // server tries to apply it.
-    MisbehaviourTrigger first = misbehaving.get(0).trap();
+    MisbehaviourTrigger first = misbehaving.get(0).trigger();
     cluster.await("the application did not misbehave", first::hasSprung);
     expect(row.outcome(), provoked);
-    misbehaving.forEach(server -> server.trap().remove());
+    misbehaving.forEach(server -> server.trigger().remove());
     cluster.replace(Server::hasStopped);
     cluster.verify();
   }
 
   private void setTraps() {
-    misbehaving.forEach(server -> server.trap().set(row.code(), row.act()));
+    misbehaving.forEach(server -> server.trigger().set(row.code(), row.misbehaviour()));
   }
 
   /** Makes the library call the code that misbehaves, and returns the future of the caller. */
@@ -70,7 +70,7 @@ final class MisbehaviourCheck {
       case READ -> {
         setTraps();
         yield cluster.callers().add(first.node().read(() -> {
-          first.trap().pass(UserCode.QUERY);
+          first.trigger().pass(UserCode.QUERY);
           return 0;
         }));
       }
@@ -110,7 +110,7 @@ final class MisbehaviourCheck {
       // Callbacks run in reverse order, so this one runs after the one that misbehaves.
       CompletableFuture<?> unusedNext = callers.add(marked.thenRun(() -> {}));
       CompletableFuture<?> unusedFirst =
-          marked.whenComplete((result, failure) -> leader.trap().pass(UserCode.CALLBACK));
+          marked.whenComplete((result, failure) -> leader.trigger().pass(UserCode.CALLBACK));
     }
     callers.proposeMore(leader, 5);
     proposed.complete(null);
@@ -145,7 +145,7 @@ final class MisbehaviourCheck {
         Throwable failure = failure(provoked);
         boolean isCommand = row.code().cause() == UserCode.Cause.COMMAND;
         require(
-            misbehaving.get(0).trap().hasThrown(failure)
+            misbehaving.get(0).trigger().hasThrown(failure)
                 && isCommand == failure instanceof CommandFailedException,
             "the caller got " + provoked);
       }
@@ -162,7 +162,7 @@ final class MisbehaviourCheck {
             () -> !misbehaving.contains(cluster.awaitLeader()));
       case GOES_ON -> {
         cluster.write();
-        misbehaving.forEach(server -> server.trap().remove());
+        misbehaving.forEach(server -> server.trigger().remove());
         require(failure(provoked) == null, "the caller got " + provoked);
       }
     }

@@ -20,7 +20,7 @@ final class MisbehaviourTrigger {
 
   private record Planned(
       UserCode code,
-      Misbehaviour act,
+      Misbehaviour misbehaviour,
       AtomicBoolean begun,
       CountDownLatch started,
       CountDownLatch ended,
@@ -37,10 +37,10 @@ final class MisbehaviourTrigger {
     node = attached;
   }
 
-  void set(UserCode code, Misbehaviour act) {
+  void set(UserCode code, Misbehaviour misbehaviour) {
     planned = new Planned(
         code,
-        act,
+        misbehaviour,
         new AtomicBoolean(),
         new CountDownLatch(1),
         new CountDownLatch(1),
@@ -84,7 +84,7 @@ final class MisbehaviourTrigger {
     if (now != null && now.code == code && now.begun.compareAndSet(false, true)) {
       now.started.countDown();
       try {
-        now.act.perform(scene(now, stream));
+        now.misbehaviour.perform(scene(now, stream));
       } catch (Throwable e) {
         thrown = e;
         throw MisbehaviourTrigger.<RuntimeException>undeclared(e);

@@ -17,8 +17,8 @@ final class Server {
   private final NodeId id;
   private final Surroundings surroundings;
   private final RaftConfig config;
-  private final MisbehaviourTrigger trap = new MisbehaviourTrigger();
-  private JournalStateMachine journal = new JournalStateMachine(trap);
+  private final MisbehaviourTrigger trigger = new MisbehaviourTrigger();
+  private JournalStateMachine journal = new JournalStateMachine(trigger);
   private @Nullable RaftNode<String, Integer> node;
 
   /** The reason that the listener got, or null if this server has not failed. */
@@ -41,14 +41,14 @@ final class Server {
   }
 
   private RaftNode.Builder<String, Integer> builder() throws IOException {
-    journal = new JournalStateMachine(trap);
+    journal = new JournalStateMachine(trigger);
     failure = null;
     return RaftNode.builder(journal, journal)
         .config(config)
-        .transport(new MisbehavingTransport(surroundings.transport(id), trap))
+        .transport(new MisbehavingTransport(surroundings.transport(id), trigger))
         .storage(surroundings.log(id))
-        .snapshots(new MisbehavingSnapshotStore(surroundings.snapshots(id), trap))
-        .listener(new MisbehavingListener(trap))
+        .snapshots(new MisbehavingSnapshotStore(surroundings.snapshots(id), trigger))
+        .listener(new MisbehavingListener(trigger))
         .listener(new RaftListener() {
           @Override
           public void onFailure(String reason) {
@@ -60,7 +60,7 @@ final class Server {
   private void start(RaftNode.Builder<String, Integer> builder) throws IOException {
     RaftNode<String, Integer> started = builder.start();
     node = started;
-    trap.attach(started);
+    trigger.attach(started);
   }
 
   RaftNode<String, Integer> node() {
@@ -71,8 +71,8 @@ final class Server {
     return journal;
   }
 
-  MisbehaviourTrigger trap() {
-    return trap;
+  MisbehaviourTrigger trigger() {
+    return trigger;
   }
 
   boolean isLeader() {
@@ -90,7 +90,7 @@ final class Server {
   }
 
   void close() {
-    trap.remove();
+    trigger.remove();
     if (node != null) {
       node.close();
     }
