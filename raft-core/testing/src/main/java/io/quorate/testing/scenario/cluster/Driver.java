@@ -32,7 +32,7 @@ public final class Driver {
   private static final int MAX_STEPS = 10 * MAX_MESSAGES;
 
   private final Cluster cluster;
-  private final ClusterObserver witness;
+  private final ClusterObserver observer;
   private final ScenarioEffects effects;
   private final boolean late;
   private final Runnable afterStep;
@@ -49,10 +49,10 @@ public final class Driver {
    * @param late whether disks and state machines complete their work late
    * @param afterStep called after every step
    */
-  public Driver(Cluster cluster, ClusterObserver witness, boolean late, Runnable afterStep) {
+  public Driver(Cluster cluster, ClusterObserver observer, boolean late, Runnable afterStep) {
     this.cluster = cluster;
-    this.witness = witness;
-    this.effects = new ScenarioEffects(cluster, witness);
+    this.observer = observer;
+    this.effects = new ScenarioEffects(cluster, observer);
     this.late = late;
     this.afterStep = afterStep;
   }
@@ -63,10 +63,10 @@ public final class Driver {
       node.create(cluster);
     }
     RaftCore core = node.start();
-    witness.started(node);
+    observer.started(node);
     long previous = node.log().base().lastIncluded().index();
     for (LogEntry entry : node.log().entries()) {
-      witness.appended(node, new EntryId(previous, node.log().termAt(previous)), entry);
+      observer.appended(node, new EntryId(previous, node.log().termAt(previous)), entry);
       previous = entry.index();
     }
     step(node, core, List.of());
@@ -85,7 +85,7 @@ public final class Driver {
     node.crash();
     cluster.network().crashed(node.id());
     node.wipe();
-    witness.wiped(node);
+    observer.wiped(node);
     afterStep.run();
   }
 
@@ -162,7 +162,7 @@ public final class Driver {
       node.receive(stream.snapshot());
     }
     if (received.isInjected()) {
-      witness.injected(node, received.message(), stream == null ? null : stream.snapshot());
+      observer.injected(node, received.message(), stream == null ? null : stream.snapshot());
     }
     return new Input.Received(received.message());
   }
@@ -261,7 +261,7 @@ public final class Driver {
       effects.perform(node, effect, moment);
     }
     requireKnownLog(node, core.status());
-    witness.stepped(node);
+    observer.stepped(node);
     if (core.status().role() == RaftRole.STOPPED && !cluster.mayStop(node)) {
       throw new ScenarioFailure(node + " stopped: " + core.status().stopReason());
     }

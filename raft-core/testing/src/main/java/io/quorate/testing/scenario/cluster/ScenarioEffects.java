@@ -19,11 +19,11 @@ import java.util.Objects;
  */
 final class ScenarioEffects {
   private final Cluster cluster;
-  private final ClusterObserver witness;
+  private final ClusterObserver observer;
 
-  ScenarioEffects(Cluster cluster, ClusterObserver witness) {
+  ScenarioEffects(Cluster cluster, ClusterObserver observer) {
     this.cluster = cluster;
-    this.witness = witness;
+    this.observer = observer;
   }
 
   /**
@@ -76,7 +76,7 @@ final class ScenarioEffects {
 
   private void send(Node node, List<Message> messages) {
     for (Message message : messages) {
-      witness.sending(node, message);
+      observer.sending(node, message);
       cluster.network().send(message, null);
     }
   }
@@ -94,7 +94,7 @@ final class ScenarioEffects {
         requested.term(),
         requested.session(),
         newest.metadata());
-    witness.sending(node, message);
+    observer.sending(node, message);
     cluster.network().send(message, SnapshotInFlight.of(node, message, newest));
   }
 
@@ -103,7 +103,7 @@ final class ScenarioEffects {
     node.writes().add(persist, moment);
     for (LogEntry entry : persist.entries()) {
       long before = entry.index() - 1;
-      witness.appended(node, new EntryId(before, node.log().termAt(before)), entry);
+      observer.appended(node, new EntryId(before, node.log().termAt(before)), entry);
     }
   }
 
@@ -114,7 +114,7 @@ final class ScenarioEffects {
       return new Input.Failed("the disk failed, as the scenario requires");
     }
     node.write(persist);
-    witness.written(node);
+    observer.written(node);
     send(node, persist.thenSend());
     return new Input.Persisted(persist.sequence());
   }
@@ -129,7 +129,7 @@ final class ScenarioEffects {
 
   private Input restore(Node node, Snapshot snapshot) {
     node.machine().restore(snapshot);
-    witness.restored(node, snapshot);
+    observer.restored(node, snapshot);
     node.requests().onRestored(snapshot.index(), node.clock());
     return new Input.Restored(snapshot.index());
   }
@@ -141,16 +141,16 @@ final class ScenarioEffects {
       LogEntry entry = entries.get(i);
       if (i == 0 && work.firstFailed()) {
         node.machine().skip(entry);
-        witness.applied(
+        observer.applied(
             node, new LogEntry(entry.index(), entry.term(), EntryKind.NO_OP, Bytes.EMPTY));
         node.requests().onApplied(entry, TrackedProposal.Outcome.FAILED, node.clock());
       } else if (node.failsOn(entry)) {
-        witness.applyFailed(node, entry);
+        observer.applyFailed(node, entry);
         node.applies().block(new MachineWork.Apply(entries.subList(i, entries.size()), false));
         return new Input.ApplyFailed(entry.index(), "this release cannot apply the command");
       } else {
         TrackedProposal.Outcome outcome = node.machine().apply(entry);
-        witness.applied(node, entry);
+        observer.applied(node, entry);
         node.requests().onApplied(entry, outcome, node.clock());
       }
     }
@@ -162,7 +162,7 @@ final class ScenarioEffects {
     SnapshotMetadata metadata = Objects.requireNonNull(node.stateMetadata());
     Snapshot snapshot = new Snapshot(metadata, node.machine().state());
     node.disk().keep(snapshot);
-    witness.snapshotTaken(node, snapshot);
+    observer.snapshotTaken(node, snapshot);
     return new Input.SnapshotCreated(metadata);
   }
 
