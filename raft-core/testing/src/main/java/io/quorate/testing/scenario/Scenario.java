@@ -47,26 +47,26 @@ public final class Scenario {
    * @param late whether disks and state machines complete their work late
    */
   public ScenarioResult play(boolean late) {
-    ScenarioContext stage = new ScenarioContext(late);
+    ScenarioContext context = new ScenarioContext(late);
     for (Line line : lines) {
       try {
-        line.command().run(stage);
-        stage.endCommand();
+        line.command().run(context);
+        context.endCommand();
       } catch (ScenarioFailure | InvariantViolation e) {
-        return failed(line, String.valueOf(e.getMessage()), stage);
+        return failed(line, String.valueOf(e.getMessage()), context);
       } catch (IllegalArgumentException e) {
         // The library rejected an argument, such as a configuration, an option or an injected
         // message.
-        return failed(line, String.valueOf(e.getMessage()), stage);
+        return failed(line, String.valueOf(e.getMessage()), context);
       } catch (RuntimeException | AssertionError e) {
         StackTraceElement[] trace = e.getStackTrace();
-        return failed(line, e + (trace.length == 0 ? "" : " at " + trace[0]), stage);
+        return failed(line, e + (trace.length == 0 ? "" : " at " + trace[0]), context);
       }
     }
     return new ScenarioResult.Passed();
   }
 
-  private static ScenarioResult failed(Line line, String reason, ScenarioContext stage) {
-    return new ScenarioResult.Failed(line.number(), reason, stage.describe());
+  private static ScenarioResult failed(Line line, String reason, ScenarioContext context) {
+    return new ScenarioResult.Failed(line.number(), reason, context.describe());
   }
 }

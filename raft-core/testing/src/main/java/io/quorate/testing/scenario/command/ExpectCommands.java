@@ -37,9 +37,9 @@ final class ExpectCommands {
   private static ScenarioCommand expect(Words words) throws SyntaxException {
     Expectation expectation = expectation(words);
     String text = words.source();
-    return stage -> {
-      stage.cluster();
-      Expectation.Outcome outcome = expectation.evaluate(stage);
+    return context -> {
+      context.cluster();
+      Expectation.Outcome outcome = expectation.evaluate(context);
       if (!outcome.holds()) {
         throw new ScenarioFailure(text + ": " + outcome.actual());
       }
@@ -50,9 +50,9 @@ final class ExpectCommands {
     Expectation expectation = expectation(words);
     StandingExpectation watch = new StandingExpectation(
         words.source() + " (line " + words.line() + ")", expectation, always);
-    return stage -> {
-      stage.cluster();
-      stage.addStanding(watch);
+    return context -> {
+      context.cluster();
+      context.addStanding(watch);
     };
   }
 

@@ -12,12 +12,12 @@ interface Expectation {
   record Outcome(boolean holds, String actual) {}
 
   /** Checks the expectation without changing the cluster. */
-  Outcome evaluate(ScenarioContext stage);
+  Outcome evaluate(ScenarioContext context);
 
   /** Returns the opposite expectation. */
   default Expectation negated() {
-    return stage -> {
-      Outcome outcome = evaluate(stage);
+    return context -> {
+      Outcome outcome = evaluate(context);
       return new Outcome(!outcome.holds(), outcome.actual());
     };
   }

@@ -23,11 +23,11 @@ record ExpectationSubject(List<NodeRef> names) {
   }
 
   /** Returns the nodes. */
-  List<Node> nodes(ScenarioContext stage) {
+  List<Node> nodes(ScenarioContext context) {
     if (names.isEmpty()) {
-      return stage.cluster().real().stream().filter(Node::isUp).toList();
+      return context.cluster().real().stream().filter(Node::isUp).toList();
     }
-    return names.stream().map(stage::node).toList();
+    return names.stream().map(context::node).toList();
   }
 
   /**
@@ -37,8 +37,8 @@ record ExpectationSubject(List<NodeRef> names) {
    * @param seen describes a node for the error message
    */
   Expectation expect(Predicate<Node> holds, Function<Node, String> seen) {
-    return stage -> {
-      List<Node> nodes = nodes(stage);
+    return context -> {
+      List<Node> nodes = nodes(context);
       boolean every = names.isEmpty();
       for (Node node : nodes) {
         // For every node, the first one that fails decides. For a choice, the first one that holds

@@ -24,20 +24,24 @@ final class FaultCommands {
     parsers.put("disk", FaultCommands::disk);
     parsers.put("apply", FaultCommands::apply);
     parsers.put("cannot-apply", FaultCommands::cannotApply);
-    parsers.put("can-apply", words -> onNodes(words, (stage, node) -> node.cannotApply(List.of())));
-    parsers.put("crash", words -> onNodes(words, (stage, node) -> stage.driver().crash(node)));
-    parsers.put("restart", FaultCommands::restart);
-    parsers.put("wipe", words -> onNodes(words, (stage, node) -> stage.driver().wipe(node)));
-    parsers.put("pause", words -> onNodes(words, (stage, node) -> node.setPaused(true)));
-    parsers.put("resume", words -> onNodes(words, (stage, node) -> node.setPaused(false)));
     parsers.put(
-        "allow-stop", words -> onNodes(words, (stage, node) -> stage.cluster().allowStop(node)));
+        "can-apply", words -> onNodes(words, (context, node) -> node.cannotApply(List.of())));
+    parsers.put(
+        "crash", words -> onNodes(words, (context, node) -> context.driver().crash(node)));
+    parsers.put("restart", FaultCommands::restart);
+    parsers.put(
+        "wipe", words -> onNodes(words, (context, node) -> context.driver().wipe(node)));
+    parsers.put("pause", words -> onNodes(words, (context, node) -> node.setPaused(true)));
+    parsers.put("resume", words -> onNodes(words, (context, node) -> node.setPaused(false)));
+    parsers.put(
+        "allow-stop",
+        words -> onNodes(words, (context, node) -> context.cluster().allowStop(node)));
   }
 
   private static ScenarioCommand onNodes(Words words, BiConsumer<ScenarioContext, Node> action)
       throws SyntaxException {
     NodeSelection nodes = NodeSelection.take(words, List.of());
-    return stage -> stage.nodes(nodes).forEach(node -> action.accept(stage, node));
+    return context -> context.nodes(nodes).forEach(node -> action.accept(context, node));
   }
 
   private static ScenarioCommand disk(Words words) throws SyntaxException {
@@ -55,7 +59,7 @@ final class FaultCommands {
   private static ScenarioCommand cannotApply(Words words) throws SyntaxException {
     NodeSelection nodes = NodeSelection.take(words, List.of());
     List<String> commands = words.texts();
-    return stage -> stage.nodes(nodes).forEach(node -> node.cannotApply(commands));
+    return context -> context.nodes(nodes).forEach(node -> node.cannotApply(commands));
   }
 
   private static ScenarioCommand onWork(
@@ -67,22 +71,22 @@ final class FaultCommands {
     NodeSelection nodes = NodeSelection.take(words, modes);
     String mode = words.oneOf(modes);
     GivenOptions options = words.options(COUNT);
-    return stage -> {
-      for (Node node : stage.nodes(nodes)) {
+    return context -> {
+      for (Node node : context.nodes(nodes)) {
         WorkQueue<?> work = queue.apply(node);
         switch (mode) {
           case "hold" -> work.hold();
           case "fail" -> node.failWrites(options.get(COUNT, 1));
-          case "full", "free" -> stage.driver().fillDisk(node, mode.equals("full"));
+          case "full", "free" -> context.driver().fillDisk(node, mode.equals("full"));
           case "auto" -> {
             work.resume();
-            release(work, work.size(), () -> complete.accept(stage.driver(), node));
+            release(work, work.size(), () -> complete.accept(context.driver(), node));
           }
           default ->
             release(
                 work,
                 Math.min(work.size(), options.get(COUNT, Integer.MAX_VALUE)),
-                () -> complete.accept(stage.driver(), node));
+                () -> complete.accept(context.driver(), node));
         }
       }
     };
@@ -98,15 +102,15 @@ final class FaultCommands {
   private static ScenarioCommand restart(Words words) throws SyntaxException {
     NodeSelection nodes = NodeSelection.take(words, List.of());
     GivenOptions options = words.options(ConfigOptions.ALL);
-    return stage -> {
-      for (Node node : stage.nodes(nodes)) {
+    return context -> {
+      for (Node node : context.nodes(nodes)) {
         if (node.isUp()) {
-          stage.driver().crash(node);
+          context.driver().crash(node);
         }
         if (ConfigOptions.apply(options, node.setup(), node.id().value())) {
           node.reseed();
         }
-        stage.driver().start(node);
+        context.driver().start(node);
       }
     };
   }

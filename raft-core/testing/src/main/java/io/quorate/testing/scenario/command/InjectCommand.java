@@ -57,7 +57,7 @@ final class InjectCommand {
   /** Creates the message when the command runs. */
   @FunctionalInterface
   private interface Factory {
-    Message create(ScenarioContext stage, NodeId from, Node to);
+    Message create(ScenarioContext context, NodeId from, Node to);
   }
 
   private InjectCommand() {}
@@ -74,11 +74,11 @@ final class InjectCommand {
       case "InstallSnapshot" -> snapshot(words);
       default -> timeoutNow(words);
     };
-    return stage -> {
-      Node receiver = stage.node(Objects.requireNonNull(link.to()));
-      NodeId sender = stage.id(Objects.requireNonNull(link.from()));
-      Message message = factory.create(stage, sender, receiver);
-      stage.driver().inject(receiver, message, snapshotOf(message));
+    return context -> {
+      Node receiver = context.node(Objects.requireNonNull(link.to()));
+      NodeId sender = context.id(Objects.requireNonNull(link.from()));
+      Message message = factory.create(context, sender, receiver);
+      context.driver().inject(receiver, message, snapshotOf(message));
     };
   }
 
@@ -88,7 +88,7 @@ final class InjectCommand {
     EntryId last = options.need(LAST);
     boolean transfer = options.has(TRANSFER);
     // Only a RequestVote can belong to a leadership transfer. A PreVote ignores the flag.
-    return (stage, from, to) -> pre
+    return (context, from, to) -> pre
         ? new PreVote(LogId.FIRST, from, to.id(), term, last)
         : new RequestVote(LogId.FIRST, from, to.id(), term, last, transfer);
   }
@@ -99,7 +99,7 @@ final class InjectCommand {
     long term = options.need(TERM);
     boolean ok = isOk(words, options);
     long removed = options.get(REMOVED, 0L);
-    return (stage, from, to) -> pre
+    return (context, from, to) -> pre
         ? new PreVoteResponse(LogId.FIRST, from, to.id(), term, ok, 0, removed)
         : new RequestVoteResponse(LogId.FIRST, from, to.id(), term, ok, 0);
   }
@@ -120,7 +120,7 @@ final class InjectCommand {
     EntryId previous = options.need(PREV);
     List<Long> terms = options.get(ENTRIES, List.of());
     long commit = options.get(COMMIT, 0L);
-    return (stage, from, to) -> new AppendEntries(
+    return (context, from, to) -> new AppendEntries(
         LogId.FIRST,
         from,
         to.id(),
@@ -149,8 +149,8 @@ final class InjectCommand {
       result =
           new AppendEntriesResponse.Refused(previous, hint(previous, options.need(MAYBE_LAST)));
     }
-    return (stage, from, to) -> {
-      AppendEntries request = stage.cluster().network().newestAppend(to.id(), from);
+    return (context, from, to) -> {
+      AppendEntries request = context.cluster().network().newestAppend(to.id(), from);
       return new AppendEntriesResponse(
           LogId.FIRST,
           from,
@@ -188,11 +188,11 @@ final class InjectCommand {
         NodeOptions.NEXT_LEARNERS);
     long term = options.need(TERM);
     EntryId last = options.need(LAST);
-    return (stage, from, to) -> {
+    return (context, from, to) -> {
       ClusterConfiguration configuration =
           to.setup().config().withAutoLeave(NodeOptions.configuration(options));
       SnapshotMetadata metadata =
-          new SnapshotMetadata(last, stage.cluster().known(configuration), last.index());
+          new SnapshotMetadata(last, context.cluster().known(configuration), last.index());
       return new InstallSnapshot(LogId.FIRST, from, to.id(), term, 1, metadata);
     };
   }
@@ -205,6 +205,6 @@ final class InjectCommand {
 
   private static Factory timeoutNow(Words words) throws SyntaxException {
     long term = words.options(TERM).need(TERM);
-    return (stage, from, to) -> new TimeoutNow(LogId.FIRST, from, to.id(), term);
+    return (context, from, to) -> new TimeoutNow(LogId.FIRST, from, to.id(), term);
   }
 }

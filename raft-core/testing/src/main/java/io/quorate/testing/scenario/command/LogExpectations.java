@@ -90,11 +90,11 @@ final class LogExpectations {
     Range term = options.get(TERM);
     IdRange last = options.get(LAST);
     List<NodeRef> vote = options.get(VOTE);
-    return stage -> {
-      List<String> votes = vote == null ? null : NodeExpectations.names(stage, vote);
+    return context -> {
+      List<String> votes = vote == null ? null : NodeExpectations.names(context, vote);
       return subject
           .expect(node -> isOnDisk(node.disk(), term, votes, last), node -> "has " + node.disk())
-          .evaluate(stage);
+          .evaluate(context);
     };
   }
 
@@ -109,17 +109,17 @@ final class LogExpectations {
   private static Expectation config(Words words) throws SyntaxException {
     ExpectationSubject subject = ExpectationSubject.take(words);
     GivenOptions options = words.options(VOTERS, OUTGOING, LEARNERS, NEXT_LEARNERS);
-    return stage -> {
+    return context -> {
       ClusterConfiguration wanted = new ClusterConfiguration(
-          ids(stage, options.get(VOTERS, List.of())),
-          ids(stage, options.get(OUTGOING, List.of())),
-          ids(stage, options.get(LEARNERS, List.of())),
-          ids(stage, options.get(NEXT_LEARNERS, List.of())));
+          ids(context, options.get(VOTERS, List.of())),
+          ids(context, options.get(OUTGOING, List.of())),
+          ids(context, options.get(LEARNERS, List.of())),
+          ids(context, options.get(NEXT_LEARNERS, List.of())));
       return subject
           .expect(
               node -> hasSameMembers(node.configuration(), wanted),
               node -> "has " + node.configuration())
-          .evaluate(stage);
+          .evaluate(context);
     };
   }
 
@@ -131,14 +131,14 @@ final class LogExpectations {
         && one.nextLearners().equals(other.nextLearners());
   }
 
-  private static List<NodeId> ids(ScenarioContext stage, List<NodeRef> refs) {
-    return refs.stream().map(stage::id).toList();
+  private static List<NodeId> ids(ScenarioContext context, List<NodeRef> refs) {
+    return refs.stream().map(context::id).toList();
   }
 
   private static Expectation sameLog(Words words) throws SyntaxException {
     NodeSelection refs = NodeSelection.take(words, List.of());
-    return stage -> {
-      List<Node> nodes = refs.subjects(stage);
+    return context -> {
+      List<Node> nodes = refs.subjects(context);
       String difference = "all logs are the same";
       boolean same = true;
       for (Node node : nodes) {

@@ -49,37 +49,37 @@ final class MembershipCommands {
   private static ScenarioCommand change(Words words) throws SyntaxException {
     NodeRef name = words.take(ValueKinds.NODE);
     if (words.skip("leave")) {
-      return stage -> ask(stage, stage.node(name), MembershipChange.NONE.leaveJoint());
+      return context -> ask(context, context.node(name), MembershipChange.NONE.leaveJoint());
     }
     GivenOptions options = words.options(ADD_VOTER, ADD_LEARNER, PROMOTE, DEMOTE, REMOVE, JOINT);
-    return stage -> {
-      Node node = stage.node(name);
-      ask(stage, node, change(stage, options, node.setup().config().autoLeave));
+    return context -> {
+      Node node = context.node(name);
+      ask(context, node, change(context, options, node.setup().config().autoLeave));
     };
   }
 
-  private static void ask(ScenarioContext stage, Node node, MembershipChange what) {
-    TrackedChange change = new TrackedChange(what, knownDisks(stage, what));
-    stage.cluster().changing(change);
-    stage.refused(stage.client().change(node, change));
+  private static void ask(ScenarioContext context, Node node, MembershipChange what) {
+    TrackedChange change = new TrackedChange(what, knownDisks(context, what));
+    context.cluster().changing(change);
+    context.refused(context.client().change(node, change));
   }
 
   private static MembershipChange change(
-      ScenarioContext stage, GivenOptions options, boolean autoLeave) {
+      ScenarioContext context, GivenOptions options, boolean autoLeave) {
     MembershipChange change = MembershipChange.NONE.withoutCatchingUp();
-    for (NodeId node : ids(stage, options, ADD_VOTER)) {
-      change = joining(stage, change.addVoter(node), node);
+    for (NodeId node : ids(context, options, ADD_VOTER)) {
+      change = joining(context, change.addVoter(node), node);
     }
-    for (NodeId node : ids(stage, options, ADD_LEARNER)) {
-      change = joining(stage, change.addLearner(node), node);
+    for (NodeId node : ids(context, options, ADD_LEARNER)) {
+      change = joining(context, change.addLearner(node), node);
     }
-    for (NodeId node : ids(stage, options, PROMOTE)) {
-      change = joining(stage, change.promote(node), node);
+    for (NodeId node : ids(context, options, PROMOTE)) {
+      change = joining(context, change.promote(node), node);
     }
-    for (NodeId node : ids(stage, options, DEMOTE)) {
+    for (NodeId node : ids(context, options, DEMOTE)) {
       change = change.demote(node);
     }
-    for (NodeId node : ids(stage, options, REMOVE)) {
+    for (NodeId node : ids(context, options, REMOVE)) {
       change = change.remove(node);
     }
     Boolean joint = options.get(JOINT);
@@ -91,17 +91,17 @@ final class MembershipCommands {
 
   /** Adds what the cluster knows about a server that joins, or that becomes a voter. */
   private static MembershipChange joining(
-      ScenarioContext stage, MembershipChange change, NodeId node) {
-    return change.priority(node, stage.cluster().known(node).priority());
+      ScenarioContext context, MembershipChange change, NodeId node) {
+    return change.priority(node, context.cluster().known(node).priority());
   }
 
   private static NavigableMap<NodeId, Long> knownDisks(
-      ScenarioContext stage, MembershipChange change) {
+      ScenarioContext context, MembershipChange change) {
     NavigableMap<NodeId, Long> disks = new TreeMap<>();
     for (Step step : change.steps()) {
       if (step.kind() != Kind.DEMOTE && step.kind() != Kind.REMOVE) {
         // The disk of a ghost is not known, so any disk may answer for it.
-        long known = stage.cluster().known(step.node()).diskId();
+        long known = context.cluster().known(step.node()).diskId();
         disks.put(step.node(), Math.max(known, Member.ANY_DISK));
       }
     }
@@ -109,43 +109,44 @@ final class MembershipCommands {
   }
 
   private static List<NodeId> ids(
-      ScenarioContext stage, GivenOptions options, LineOption<List<NodeRef>> option) {
+      ScenarioContext context, GivenOptions options, LineOption<List<NodeRef>> option) {
     return options.get(option, List.of()).stream()
-        .map(name -> stage.cluster().node(stage.id(name)).id())
+        .map(name -> context.cluster().node(context.id(name)).id())
         .toList();
   }
 
   private static ScenarioCommand transfer(Words words) throws SyntaxException {
     LinkRef link = words.take(ValueKinds.ONE_LINK);
-    return stage -> {
-      Node node = stage.node(Objects.requireNonNull(link.from()));
-      NodeId target = stage.id(Objects.requireNonNull(link.to()));
+    return context -> {
+      Node node = context.node(Objects.requireNonNull(link.from()));
+      NodeId target = context.id(Objects.requireNonNull(link.to()));
       TrackedTransfer transfer = new TrackedTransfer(target);
-      stage.cluster().transferring(transfer);
-      stage.refused(stage.client().transfer(node, transfer));
+      context.cluster().transferring(transfer);
+      context.refused(context.client().transfer(node, transfer));
     };
   }
 
   private static ScenarioCommand snapshot(Words words) throws SyntaxException {
     NodeRef name = words.take(ValueKinds.NODE);
-    return stage -> stage.refused(stage.client().snapshot(stage.node(name)));
+    return context -> context.refused(context.client().snapshot(context.node(name)));
   }
 
   private static ScenarioCommand compact(Words words) throws SyntaxException {
     NodeRef name = words.take(ValueKinds.NODE);
     long upTo = words.options(UP_TO).need(UP_TO);
-    return stage -> stage.refused(stage.client().compact(stage.node(name), upTo));
+    return context -> context.refused(context.client().compact(context.node(name), upTo));
   }
 
   private static ScenarioCommand resetConfiguration(Words words) throws SyntaxException {
     NodeRef name = words.take(ValueKinds.NODE);
     List<NodeId> voters = words.options(NodeOptions.NEEDED_VOTERS).need(NodeOptions.NEEDED_VOTERS);
-    return stage -> stage.driver().resetConfiguration(stage.node(name), voters);
+    return context -> context.driver().resetConfiguration(context.node(name), voters);
   }
 
   private static ScenarioCommand forceConfiguration(Words words) throws SyntaxException {
     NodeRef name = words.take(ValueKinds.NODE);
     List<NodeId> voters = words.options(NodeOptions.NEEDED_VOTERS).need(NodeOptions.NEEDED_VOTERS);
-    return stage -> stage.refused(stage.client().forceConfiguration(stage.node(name), voters));
+    return context ->
+        context.refused(context.client().forceConfiguration(context.node(name), voters));
   }
 }

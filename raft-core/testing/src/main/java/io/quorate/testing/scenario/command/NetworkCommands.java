@@ -28,33 +28,35 @@ final class NetworkCommands {
 
   static void addTo(Map<String, Commands.Parser> parsers) {
     parsers.put("deliver", NetworkCommands::deliver);
-    parsers.put("drop", words -> onMessages(words, (stage, m) -> network(stage).drop(m)));
     parsers.put(
-        "duplicate", words -> onMessages(words, (stage, m) -> network(stage).duplicate(m)));
-    parsers.put("delay", words -> onMessages(words, (stage, m) -> network(stage).delay(m)));
+        "drop", words -> onMessages(words, (context, m) -> network(context).drop(m)));
+    parsers.put(
+        "duplicate", words -> onMessages(words, (context, m) -> network(context).duplicate(m)));
+    parsers.put(
+        "delay", words -> onMessages(words, (context, m) -> network(context).delay(m)));
     parsers.put("hold", NetworkCommands::hold);
     parsers.put("release", NetworkCommands::release);
     parsers.put("partition", NetworkCommands::partition);
     parsers.put("block", NetworkCommands::block);
-    parsers.put("heal", words -> stage -> network(stage).heal());
-    parsers.put("mark", words -> stage -> network(stage).mark());
+    parsers.put("heal", words -> context -> network(context).heal());
+    parsers.put("mark", words -> context -> network(context).mark());
   }
 
-  private static Network network(ScenarioContext stage) {
-    return stage.cluster().network();
+  private static Network network(ScenarioContext context) {
+    return context.cluster().network();
   }
 
   private static ScenarioCommand deliver(Words words) throws SyntaxException {
     if (words.atEnd()) {
-      return stage -> {
-        stage.cluster();
-        stage.deliveries().all();
+      return context -> {
+        context.cluster();
+        context.deliveries().all();
       };
     }
     return onMessages(
         words,
-        (stage, messages) -> stage.deliveries().only(messages),
-        (stage, messages) -> stage.deliveries().together(messages));
+        (context, messages) -> context.deliveries().only(messages),
+        (context, messages) -> context.deliveries().together(messages));
   }
 
   private static ScenarioCommand onMessages(
@@ -81,26 +83,27 @@ final class NetworkCommands {
     int count = options.get(COUNT, Integer.MAX_VALUE);
     BiConsumer<ScenarioContext, List<MessageInFlight>> chosen =
         together != null && options.has(TOGETHER) ? together : action;
-    return stage -> chosen.accept(stage, network(stage).matching(stage.link(link), filter, count));
+    return context ->
+        chosen.accept(context, network(context).matching(context.link(link), filter, count));
   }
 
   private static ScenarioCommand hold(Words words) throws SyntaxException {
     LinkRef link = words.take(ValueKinds.LINK);
     MessageFilter filter = FilterOptions.filter(words.options(FilterOptions.with()));
-    return stage -> network(stage).hold(stage.link(link), filter);
+    return context -> network(context).hold(context.link(link), filter);
   }
 
   private static ScenarioCommand release(Words words) throws SyntaxException {
     if (words.atEnd()) {
-      return stage -> network(stage).releaseAll();
+      return context -> network(context).releaseAll();
     }
     LinkRef link = words.take(ValueKinds.LINK);
-    return stage -> network(stage).release(stage.link(link));
+    return context -> network(context).release(context.link(link));
   }
 
   private static ScenarioCommand block(Words words) throws SyntaxException {
     LinkRef link = words.take(ValueKinds.LINK);
-    return stage -> network(stage).cut(stage.link(link));
+    return context -> network(context).cut(context.link(link));
   }
 
   private static ScenarioCommand partition(Words words) throws SyntaxException {
@@ -110,25 +113,25 @@ final class NetworkCommands {
     do {
       groups.add(words.takeAll(ValueKinds.NODE, List.of()));
     } while (words.skip("|"));
-    return stage -> {
+    return context -> {
       List<List<NodeId>> nodes =
-          groups.stream().map(group -> group.stream().map(stage::id).toList()).toList();
+          groups.stream().map(group -> group.stream().map(context::id).toList()).toList();
       for (List<NodeId> here : nodes) {
         for (List<NodeId> there : nodes) {
           if (here != there) {
-            cut(stage, here, there);
+            cut(context, here, there);
           }
         }
       }
     };
   }
 
-  private static void cut(ScenarioContext stage, List<NodeId> here, List<NodeId> there) {
+  private static void cut(ScenarioContext context, List<NodeId> here, List<NodeId> there) {
     for (NodeId from : here) {
       for (NodeId to : there) {
-        network(stage)
+        network(context)
             .cut(new Link(
-                stage.cluster().node(from).id(), stage.cluster().node(to).id()));
+                context.cluster().node(from).id(), context.cluster().node(to).id()));
       }
     }
   }

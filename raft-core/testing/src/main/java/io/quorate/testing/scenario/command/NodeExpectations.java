@@ -39,21 +39,21 @@ final class NodeExpectations {
   private static Expectation leader(Words words) throws SyntaxException {
     List<NodeRef> names = words.skip("*") ? List.of() : words.take(ValueKinds.NODE_CHOICE);
     Range term = words.options(TERM).get(TERM);
-    return stage -> {
-      Node leader = stage.cluster().leader();
+    return context -> {
+      Node leader = context.cluster().leader();
       if (leader == null) {
         return new Outcome(false, "no node leads");
       }
       boolean meant =
-          names.isEmpty() || names.stream().map(stage::id).anyMatch(leader.id()::equals);
+          names.isEmpty() || names.stream().map(context::id).anyMatch(leader.id()::equals);
       return new Outcome(
           meant && (term == null || term.contains(leader.term())),
           leader + " leads term " + leader.term());
     };
   }
 
-  private static Outcome noLeader(ScenarioContext stage) {
-    Node leader = stage.cluster().leader();
+  private static Outcome noLeader(ScenarioContext context) {
+    Node leader = context.cluster().leader();
     return new Outcome(
         leader == null, leader == null ? "no node leads" : leader + " leads term " + leader.term());
   }
@@ -77,20 +77,20 @@ final class NodeExpectations {
       Words words, String verb, Function<Node, @Nullable NodeId> found) throws SyntaxException {
     ExpectationSubject subject = ExpectationSubject.take(words);
     List<NodeRef> wanted = words.take(ValueKinds.NODE_OR_NONE);
-    return stage -> {
-      List<String> names = names(stage, wanted);
+    return context -> {
+      List<String> names = names(context, wanted);
       return subject
           .expect(
               node -> names.contains(nameOf(found.apply(node))),
               node -> verb + nameOf(found.apply(node)))
-          .evaluate(stage);
+          .evaluate(context);
     };
   }
 
   /** Returns the names of the nodes, one of which may be {@code none}. */
-  static List<String> names(ScenarioContext stage, List<NodeRef> refs) {
+  static List<String> names(ScenarioContext context, List<NodeRef> refs) {
     return refs.stream()
-        .map(ref -> ref.name().equals(NONE) ? NONE : stage.id(ref).value())
+        .map(ref -> ref.name().equals(NONE) ? NONE : context.id(ref).value())
         .toList();
   }
 

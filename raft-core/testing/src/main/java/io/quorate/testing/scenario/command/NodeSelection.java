@@ -30,7 +30,7 @@ record NodeSelection(List<NodeRef> names) {
   /**
    * Returns the nodes that an expectation checks. For {@code *} these are the nodes that are up.
    */
-  List<Node> subjects(ScenarioContext stage) {
-    return isAll() ? new ExpectationSubject(names).nodes(stage) : stage.nodes(this);
+  List<Node> subjects(ScenarioContext context) {
+    return isAll() ? new ExpectationSubject(names).nodes(context) : context.nodes(this);
   }
 }

@@ -9,5 +9,5 @@ public interface ScenarioCommand {
    *
    * @throws io.quorate.testing.scenario.cluster.ScenarioFailure if the command fails the scenario
    */
-  void run(ScenarioContext stage);
+  void run(ScenarioContext context);
 }

@@ -58,12 +58,12 @@ final class SetupCommands {
     accepted.add(DISKS);
     GivenOptions options = words.options(accepted);
     List<NodeId> learners = options.get(NodeOptions.LEARNERS, List.of());
-    return stage -> {
+    return context -> {
       ClusterConfiguration configuration =
           new ClusterConfiguration(voters, List.of(), learners, List.of());
-      stage.begin((setup, name) -> ConfigOptions.apply(options, setup, name));
+      context.begin((setup, name) -> ConfigOptions.apply(options, setup, name));
       for (NodeId member : concat(voters, learners)) {
-        NodeSetup setup = stage.declare(member).setup();
+        NodeSetup setup = context.declare(member).setup();
         setup.initial(configuration);
         if (!options.get(DISKS, true)) {
           setup.disksUnknown();
@@ -76,9 +76,9 @@ final class SetupCommands {
     List<NodeId> names = words.takeAll(ValueKinds.NAME, List.of());
     GivenOptions options = words.options(NodeOptions.VOTERS, NodeOptions.LEARNERS);
     boolean configured = options.has(NodeOptions.VOTERS);
-    return stage -> {
+    return context -> {
       for (NodeId name : names) {
-        Node node = stage.declare(name);
+        Node node = context.declare(name);
         if (configured) {
           node.setup().initial(NodeOptions.configuration(options));
         }
@@ -88,7 +88,7 @@ final class SetupCommands {
 
   private static ScenarioCommand ghost(Words words) throws SyntaxException {
     List<NodeId> names = words.takeAll(ValueKinds.NAME, List.of());
-    return stage -> names.forEach(stage.declared()::makeGhost);
+    return context -> names.forEach(context.declared()::makeGhost);
   }
 
   private static ScenarioCommand log(Words words) throws SyntaxException {
@@ -120,8 +120,8 @@ final class SetupCommands {
   }
 
   private static ScenarioCommand setUp(NodeSelection nodes, Consumer<NodeSetup> change) {
-    return stage -> {
-      List<Node> meant = nodes.isAll() ? stage.declared().real() : named(stage, nodes.names());
+    return context -> {
+      List<Node> meant = nodes.isAll() ? context.declared().real() : named(context, nodes.names());
       for (Node node : meant) {
         if (node.isCreated()) {
           throw new ScenarioFailure(node + " has started, so its disk cannot be declared any more");
@@ -131,9 +131,9 @@ final class SetupCommands {
     };
   }
 
-  private static List<Node> named(ScenarioContext stage, List<NodeRef> names) {
+  private static List<Node> named(ScenarioContext context, List<NodeRef> names) {
     return names.stream()
-        .map(name -> stage.declared().node(NodeId.of(name.name())))
+        .map(name -> context.declared().node(NodeId.of(name.name())))
         .toList();
   }
 

@@ -12,17 +12,17 @@ import io.quorate.testing.scenario.cluster.ScenarioFailure;
  */
 record StandingExpectation(String text, Expectation expectation, boolean always) {
   /** Fails the scenario if the expectation is violated. */
-  void check(ScenarioContext stage) {
-    Expectation.Outcome outcome = evaluate(expectation, stage);
+  void check(ScenarioContext context) {
+    Expectation.Outcome outcome = evaluate(expectation, context);
     if (outcome.holds() != always) {
       throw new ScenarioFailure(text + ": " + outcome.actual());
     }
   }
 
   /** Checks an expectation. If it refers to the leader and no node leads, it does not hold. */
-  static Expectation.Outcome evaluate(Expectation expectation, ScenarioContext stage) {
+  static Expectation.Outcome evaluate(Expectation expectation, ScenarioContext context) {
     try {
-      return expectation.evaluate(stage);
+      return expectation.evaluate(context);
     } catch (NoLeaderFailure e) {
       return new Expectation.Outcome(false, String.valueOf(e.getMessage()));
     }

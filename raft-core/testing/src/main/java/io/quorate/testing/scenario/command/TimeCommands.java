@@ -30,30 +30,30 @@ final class TimeCommands {
   private static ScenarioCommand advance(Words words) throws SyntaxException {
     Optional<NodeRef> name = words.tryTake(ValueKinds.NODE);
     long nanos = words.take(ValueKinds.DURATION);
-    return stage -> {
-      List<Node> all = stage.cluster().all();
-      stage.time().advance(name.isEmpty() ? all : List.of(stage.node(name.get())), nanos);
+    return context -> {
+      List<Node> all = context.cluster().all();
+      context.time().advance(name.isEmpty() ? all : List.of(context.node(name.get())), nanos);
     };
   }
 
   private static ScenarioCommand run(Words words) throws SyntaxException {
     long nanos = words.take(ValueKinds.DURATION);
-    return stage -> {
-      stage.cluster();
-      stage.time().run(nanos);
+    return context -> {
+      context.cluster();
+      context.time().run(nanos);
     };
   }
 
   private static ScenarioCommand await(Words words) throws SyntaxException {
     long nanos = words.take(ValueKinds.DURATION);
     Expectation expectation = ExpectCommands.expectation(words);
-    return stage -> {
-      stage.cluster();
-      if (!stage
+    return context -> {
+      context.cluster();
+      if (!context
           .time()
-          .await(nanos, () -> StandingExpectation.evaluate(expectation, stage).holds())) {
+          .await(nanos, () -> StandingExpectation.evaluate(expectation, context).holds())) {
         throw new ScenarioFailure("not within " + nanos / 1_000_000 + "ms: "
-            + StandingExpectation.evaluate(expectation, stage).actual());
+            + StandingExpectation.evaluate(expectation, context).actual());
       }
     };
   }
@@ -61,23 +61,23 @@ final class TimeCommands {
   private static ScenarioCommand onNode(Words words, BiConsumer<ScenarioContext, Node> action)
       throws SyntaxException {
     NodeRef name = words.take(ValueKinds.NODE);
-    return stage -> action.accept(stage, stage.node(name));
+    return context -> action.accept(context, context.node(name));
   }
 
-  private static void timeout(ScenarioContext stage, Node node) {
-    stage.time().electionTimeout(node);
+  private static void timeout(ScenarioContext context, Node node) {
+    context.time().electionTimeout(node);
   }
 
-  private static void elect(ScenarioContext stage, Node node) {
-    timeout(stage, node);
-    stage.deliveries().all();
+  private static void elect(ScenarioContext context, Node node) {
+    timeout(context, node);
+    context.deliveries().all();
   }
 
-  private static void stepDown(ScenarioContext stage, Node node) {
-    stage.refused(stage.client().stepDown(node));
+  private static void stepDown(ScenarioContext context, Node node) {
+    context.refused(context.client().stepDown(node));
   }
 
-  private static void forgetLeader(ScenarioContext stage, Node node) {
-    stage.refused(stage.client().forgetLeader(node));
+  private static void forgetLeader(ScenarioContext context, Node node) {
+    context.refused(context.client().forgetLeader(node));
   }
 }
