@@ -32,7 +32,7 @@ final class Safety implements ClusterObserver {
   private final LeaderCompleteness completeness = new LeaderCompleteness();
   private final StateMachineSafety applying = new StateMachineSafety();
   private final Monotonicity monotonicity = new Monotonicity();
-  private final InjectedFacts forgeries = new InjectedFacts();
+  private final InjectedFacts injectedFacts = new InjectedFacts();
   private final Map<NodeId, Long> lastCommit = new HashMap<>();
 
   Safety(Cluster cluster) {
@@ -74,7 +74,7 @@ final class Safety implements ClusterObserver {
     if (status.role() != RaftRole.LEADER) {
       leading.remove(node.id());
     } else if (!Objects.equals(leading.put(node.id(), status.term()), status.term())
-        && !forgeries.isTermForged(status.term())) {
+        && !injectedFacts.isTermForged(status.term())) {
       elections.elected(node.id(), status.term());
       completeness.elected(node.id(), status.term(), node.log());
     }
@@ -87,7 +87,7 @@ final class Safety implements ClusterObserver {
     lastCommit.put(node.id(), status.commitIndex());
     for (long index = Math.max(1, before + 1); index <= status.commitIndex(); index++) {
       long term = log.termAt(index);
-      if (term > 0 && !forgeries.isCommitForged(node.id(), index)) {
+      if (term > 0 && !injectedFacts.isCommitForged(node.id(), index)) {
         completeness.committed(node.id(), new EntryId(index, term), status.term());
       }
     }
@@ -95,7 +95,7 @@ final class Safety implements ClusterObserver {
 
   @Override
   public void appended(Node node, EntryId previous, LogEntry entry) {
-    if (!forgeries.isEntryForged(entry.id())) {
+    if (!injectedFacts.isEntryForged(entry.id())) {
       matching.appended(node.id(), previous, entry);
       applying.appended(entry);
     }
@@ -118,8 +118,8 @@ final class Safety implements ClusterObserver {
 
   @Override
   public void applied(Node node, LogEntry entry) {
-    forgeries.applied(node.id(), entry.id());
-    if (!forgeries.isCommitForged(node.id(), entry.index())) {
+    injectedFacts.applied(node.id(), entry.id());
+    if (!injectedFacts.isCommitForged(node.id(), entry.index())) {
       applying.applied(node.id(), entry);
     }
     reached(node);
@@ -136,28 +136,28 @@ final class Safety implements ClusterObserver {
   }
 
   private void begun(Node node, @Nullable Snapshot snapshot) {
-    forgeries.restored(node.id(), snapshot);
+    injectedFacts.restored(node.id(), snapshot);
     if (snapshot != null) {
       reached(node);
     }
   }
 
   private void reached(Node node) {
-    if (!forgeries.isStateForged(node.id())) {
+    if (!injectedFacts.isStateForged(node.id())) {
       applying.reached(node.id(), node.machine().position(), node.machine().fingerprint());
     }
   }
 
   @Override
   public void snapshotTaken(Node node, Snapshot snapshot) {
-    forgeries.snapshotTaken(node.id(), snapshot);
-    if (!forgeries.isStateForged(node.id())) {
+    injectedFacts.snapshotTaken(node.id(), snapshot);
+    if (!injectedFacts.isStateForged(node.id())) {
       applying.reached(node.id(), snapshot.metadata(), node.machine().fingerprint());
     }
   }
 
   @Override
   public void injected(Node node, Message message, @Nullable Snapshot snapshot) {
-    forgeries.add(node.id(), message, snapshot);
+    injectedFacts.add(node.id(), message, snapshot);
   }
 }

@@ -28,38 +28,40 @@ final class InjectedFactsTest {
   @Test
   @DisplayName("exactly the consequences of injected messages count as forged")
   void forgeries() {
-    InjectedFacts forgeries = new InjectedFacts();
-    forgeries.add(A, new RequestVoteResponse(LogId.FIRST, B, A, 4, true, 0), null);
-    forgeries.add(A, new RequestVoteResponse(LogId.FIRST, B, A, 5, false, 0), null);
-    forgeries.add(
+    InjectedFacts injectedFacts = new InjectedFacts();
+    injectedFacts.add(A, new RequestVoteResponse(LogId.FIRST, B, A, 4, true, 0), null);
+    injectedFacts.add(A, new RequestVoteResponse(LogId.FIRST, B, A, 5, false, 0), null);
+    injectedFacts.add(
         A,
         new AppendEntries(LogId.FIRST, B, A, 6, 1, EntryId.NONE, List.of(entry(1, 2, "x")), 3, 0),
         null);
-    assertThat(forgeries.isTermForged(4)).isTrue();
-    assertThat(forgeries.isTermForged(5)).isFalse();
-    assertThat(forgeries.isEntryForged(new EntryId(7, 4))).isTrue();
-    assertThat(forgeries.isEntryForged(new EntryId(1, 2))).isTrue();
-    assertThat(forgeries.isEntryForged(new EntryId(2, 2))).isFalse();
-    assertThat(forgeries.isCommitForged(A, 3)).isTrue();
-    assertThat(forgeries.isCommitForged(A, 4)).isFalse();
-    assertThat(forgeries.isCommitForged(B, 1)).isFalse();
+    assertThat(injectedFacts.isTermForged(4)).isTrue();
+    assertThat(injectedFacts.isTermForged(5)).isFalse();
+    assertThat(injectedFacts.isEntryForged(new EntryId(7, 4))).isTrue();
+    assertThat(injectedFacts.isEntryForged(new EntryId(1, 2))).isTrue();
+    assertThat(injectedFacts.isEntryForged(new EntryId(2, 2))).isFalse();
+    assertThat(injectedFacts.isCommitForged(A, 3)).isTrue();
+    assertThat(injectedFacts.isCommitForged(A, 4)).isFalse();
+    assertThat(injectedFacts.isCommitForged(B, 1)).isFalse();
 
     Snapshot forged = snapshot(5);
-    forgeries.add(B, new InstallSnapshot(LogId.FIRST, A, B, 6, 1, forged.metadata()), forged);
-    assertThat(forgeries.isCommitForged(B, 5)).isTrue();
-    assertThat(forgeries.isEntryForged(new EntryId(5, 1))).isTrue();
-    forgeries.restored(B, forged);
-    forgeries.applied(B, new EntryId(6, 1));
-    forgeries.snapshotTaken(B, snapshot(6));
-    forgeries.restored(A, snapshot(6));
-    assertThat(forgeries.isStateForged(B)).isTrue();
-    assertThat(forgeries.isStateForged(A))
+    injectedFacts.add(B, new InstallSnapshot(LogId.FIRST, A, B, 6, 1, forged.metadata()), forged);
+    assertThat(injectedFacts.isCommitForged(B, 5)).isTrue();
+    assertThat(injectedFacts.isEntryForged(new EntryId(5, 1))).isTrue();
+    injectedFacts.restored(B, forged);
+    injectedFacts.applied(B, new EntryId(6, 1));
+    injectedFacts.snapshotTaken(B, snapshot(6));
+    injectedFacts.restored(A, snapshot(6));
+    assertThat(injectedFacts.isStateForged(B)).isTrue();
+    assertThat(injectedFacts.isStateForged(A))
         .as("the snapshot of a contains the forged state of b")
         .isTrue();
-    forgeries.restored(A, snapshot(7));
-    assertThat(forgeries.isStateForged(A)).isFalse();
-    forgeries.applied(A, new EntryId(8, 4));
-    assertThat(forgeries.isStateForged(A)).as("the votes of term 4 are forged").isTrue();
+    injectedFacts.restored(A, snapshot(7));
+    assertThat(injectedFacts.isStateForged(A)).isFalse();
+    injectedFacts.applied(A, new EntryId(8, 4));
+    assertThat(injectedFacts.isStateForged(A))
+        .as("the votes of term 4 are forged")
+        .isTrue();
   }
 
   private static Snapshot snapshot(long index) {
