@@ -158,8 +158,8 @@ public final class Simulation<C, R, S extends StateMachine<C, R>> {
   }
 
   private void play(Plan plan, Tally tally, List<SimulationReport.Failure> failures) {
-    PlanRunner<C, R, S> player = new PlanRunner<>(workloads);
-    player.play(plan, tally, new Trace()).ifPresent(failure -> {
+    PlanRunner<C, R, S> runner = new PlanRunner<>(workloads);
+    runner.play(plan, tally, new Trace()).ifPresent(failure -> {
       if (failure.thrown() != null) {
         throw new IllegalStateException(
             "the run of seed " + plan.settings().seed() + " ended early: " + failure.thrown(),
@@ -167,13 +167,13 @@ public final class Simulation<C, R, S extends StateMachine<C, R>> {
       }
       boolean known = failures.stream()
           .anyMatch(other -> other.property().equals(failure.property().id()));
-      failures.add(known ? report(plan, failure, failure.what()) : explain(player, plan, failure));
+      failures.add(known ? report(plan, failure, failure.what()) : explain(runner, plan, failure));
     });
   }
 
   /** Shrinks the plan of a failure, and reports how the smallest plan fails. */
-  private SimulationReport.Failure explain(PlanRunner<C, R, S> player, Plan plan, Failure failure) {
-    Optional<Failure> repeated = again(player, plan, failure);
+  private SimulationReport.Failure explain(PlanRunner<C, R, S> runner, Plan plan, Failure failure) {
+    Optional<Failure> repeated = again(runner, plan, failure);
     LOG.warn(
         "seed {} failed, and its plan is shrunk next: {} {}",
         plan.settings().seed(),
@@ -181,15 +181,15 @@ public final class Simulation<C, R, S extends StateMachine<C, R>> {
         repeated.orElse(failure).what());
     return repeated
         .map(any ->
-            new Shrinker(player, plan, failure, MAX_SHRINKING_RUNS, MAX_SHRINKING_CPU).shrink())
+            new Shrinker(runner, plan, failure, MAX_SHRINKING_RUNS, MAX_SHRINKING_CPU).shrink())
         .flatMap(smallest ->
-            again(player, smallest, failure).map(again -> report(smallest, again, again.what())))
+            again(runner, smallest, failure).map(again -> report(smallest, again, again.what())))
         .orElseGet(() -> report(plan, failure, failure.what() + NOT_REPEATABLE));
   }
 
   /** Plays a failed plan again, this time with the states of the servers in the description. */
-  private Optional<Failure> again(PlanRunner<C, R, S> player, Plan plan, Failure failure) {
-    return player
+  private Optional<Failure> again(PlanRunner<C, R, S> runner, Plan plan, Failure failure) {
+    return runner
         .play(plan, new Tally(), new Trace(line -> {}))
         .filter(again -> again.property().equals(failure.property()));
   }

@@ -61,7 +61,7 @@ public final class SimulationMain {
   /** Target of failures and traces: standard error if standard output gets the JSON object. */
   private final PrintStream details;
 
-  private final PlanRunner<?, ?, ?> player = new PlanRunner<>(StoreWorkload::new);
+  private final PlanRunner<?, ?, ?> runner = new PlanRunner<>(StoreWorkload::new);
   private final Tally tally = new Tally();
   private final long startedAt = System.nanoTime();
   private long shownAt = startedAt;
@@ -178,7 +178,7 @@ public final class SimulationMain {
       trace = Trace.hashed(details::println);
       details.print(plan);
     }
-    Optional<Failure> failure = player.play(plan, own, trace);
+    Optional<Failure> failure = runner.play(plan, own, trace);
     return new Played(failure, own, trace.hash());
   }
 
@@ -232,7 +232,7 @@ public final class SimulationMain {
 
   /** Writes the smallest plan that fails in the same way to a file, and returns the file. */
   private Path shrink(Plan plan, Failure failure) throws IOException {
-    Shrinker shrinker = new Shrinker(player, plan, failure, MAX_SHRINKING_RUNS);
+    Shrinker shrinker = new Shrinker(runner, plan, failure, MAX_SHRINKING_RUNS);
     Plan smallest = shrinker.shrink();
     String name = "seed-" + plan.settings().seed();
     Path file = Path.of(name + ".plan");

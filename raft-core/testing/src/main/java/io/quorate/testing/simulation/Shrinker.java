@@ -16,7 +16,7 @@ import java.util.List;
  * Removes events from a failing plan as long as it violates the same property (delta debugging).
  */
 public final class Shrinker {
-  private final PlanRunner<?, ?, ?> player;
+  private final PlanRunner<?, ?, ?> runner;
   private final Plan plan;
   private final Property property;
   private final long latest;
@@ -32,15 +32,15 @@ public final class Shrinker {
    *     fail there too. A failure of the second phase would be harder to understand.
    * @param maxRuns largest number of plans to play
    */
-  public Shrinker(PlanRunner<?, ?, ?> player, Plan plan, Failure failure, int maxRuns) {
-    this(player, plan, failure, maxRuns, Duration.ofNanos(Long.MAX_VALUE));
+  public Shrinker(PlanRunner<?, ?, ?> runner, Plan plan, Failure failure, int maxRuns) {
+    this(runner, plan, failure, maxRuns, Duration.ofNanos(Long.MAX_VALUE));
   }
 
   /** Creates a shrinker that also begins no run once this thread has used so much CPU time. */
   public Shrinker(
-      PlanRunner<?, ?, ?> player, Plan plan, Failure failure, int maxRuns, Duration maxCpu) {
+      PlanRunner<?, ?, ?> runner, Plan plan, Failure failure, int maxRuns, Duration maxCpu) {
     this.maxCpuNanos = maxCpu.toNanos();
-    this.player = player;
+    this.runner = runner;
     this.plan = plan;
     this.property = failure.property();
     this.maxRuns = maxRuns;
@@ -112,7 +112,7 @@ public final class Shrinker {
 
   private boolean fails(Plan candidate) {
     runs++;
-    return player
+    return runner
         .play(candidate, new Tally(), new Trace())
         .filter(failure -> failure.property().equals(property) && failure.virtualNanos() <= latest)
         .isPresent();

@@ -25,7 +25,7 @@ final class ShrinkerTest {
   private static final int PLENTY = 1000;
 
   /** Its state machine forgets data in snapshots. The states differ after a restart. */
-  private final PlanRunner<?, ?, ?> player =
+  private final PlanRunner<?, ?, ?> runner =
       new PlanRunner<>(any -> new SumWorkload(Sum::forgetful));
 
   private Plan plan;
@@ -45,7 +45,7 @@ final class ShrinkerTest {
   /** Returns the failure of a plan if two states differ in the first phase of the run. */
   private Optional<Failure> failureOf(Plan candidate) {
     long chaos = candidate.settings().chaosNanos();
-    return player
+    return runner
         .play(candidate, new Tally(), new Trace())
         .filter(found -> found.property() == Property.STATE_MACHINE_SAFETY)
         .filter(found -> found.virtualNanos() <= chaos);
@@ -55,7 +55,7 @@ final class ShrinkerTest {
   @DisplayName("the smallest plan still fails, needs each of its events, and is much shorter")
   @Tag("thorough")
   void smallest() {
-    Plan smallest = new Shrinker(player, plan, failure, PLENTY).shrink();
+    Plan smallest = new Shrinker(runner, plan, failure, PLENTY).shrink();
 
     assertThat(smallest.settings()).isEqualTo(plan.settings());
     assertThat(plan.events()).containsAll(smallest.events()).hasSizeGreaterThan(40);
@@ -71,12 +71,12 @@ final class ShrinkerTest {
   @Test
   @DisplayName("the shrinker stops after the allowed number of runs with a plan that fails")
   void bounded() {
-    Shrinker shrinker = new Shrinker(player, plan, failure, 4);
+    Shrinker shrinker = new Shrinker(runner, plan, failure, 4);
     Plan smaller = shrinker.shrink();
     assertThat(shrinker.runs()).isEqualTo(4);
     assertThat(failureOf(smaller)).isPresent();
 
-    Shrinker withoutTime = new Shrinker(player, plan, failure, PLENTY, Duration.ZERO);
+    Shrinker withoutTime = new Shrinker(runner, plan, failure, PLENTY, Duration.ZERO);
     assertThat(withoutTime.shrink()).isEqualTo(plan);
     assertThat(withoutTime.runs()).isZero();
   }
@@ -86,7 +86,7 @@ final class ShrinkerTest {
   @Tag("thorough")
   void otherProperty() {
     Failure other = new Failure(Property.ELECTION_SAFETY, "", failure.virtualNanos(), "", null);
-    Plan same = new Shrinker(player, plan, other, 10).shrink();
+    Plan same = new Shrinker(runner, plan, other, 10).shrink();
     assertThat(same).isEqualTo(plan);
   }
 }
