@@ -44,7 +44,7 @@ final class BackoffDrill<C, R, S extends StateMachine<C, R>> {
   /** Time for the pauses that do not depend on the election timeout: of a chunk, and of a disk. */
   private static final long FIXED_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-  private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(2);
+  private static final long MAX_WAIT_NANOS = TimeUnit.MINUTES.toNanos(2);
 
   private final World<C, R, S> world;
   private final HealthyCluster<C, R, S> cluster;
@@ -103,7 +103,7 @@ final class BackoffDrill<C, R, S extends StateMachine<C, R>> {
     // By now, the leader has stopped keeping entries for the follower.
     world.runFor(2 * timeout);
     cluster.awaitLeader();
-    world.runUntil(cluster.leader().node().snapshot()::isDone, PATIENCE_NANOS);
+    world.runUntil(cluster.leader().node().snapshot()::isDone, MAX_WAIT_NANOS);
     world.runFor(timeout);
     cluster.awaitLeader();
     world.network().mend();
@@ -115,7 +115,7 @@ final class BackoffDrill<C, R, S extends StateMachine<C, R>> {
     switch (fault) {
       case FOLLOWER_LACKS_DESCRIPTORS -> follower.disk().lackDescriptors();
       case FOLLOWER_LACKS_DESCRIPTORS_LATER -> {
-        world.runUntil(hasData, PATIENCE_NANOS);
+        world.runUntil(hasData, MAX_WAIT_NANOS);
         follower.disk().lackDescriptors();
       }
       case LEADER_LACKS_DESCRIPTORS ->
@@ -124,7 +124,7 @@ final class BackoffDrill<C, R, S extends StateMachine<C, R>> {
             .forEach(server -> server.disk().lackDescriptors());
       case FULL_DISK -> follower.disk().full(true);
       case BROKEN_LINK -> {
-        world.runUntil(hasData, PATIENCE_NANOS);
+        world.runUntil(hasData, MAX_WAIT_NANOS);
         world.network().cut(List.of(follower.id()), members);
       }
     }
@@ -149,7 +149,7 @@ final class BackoffDrill<C, R, S extends StateMachine<C, R>> {
 
   private void requirePromptCommit(Server<C, R, S> follower, Fault fault) {
     long allowed = TIMEOUTS_TO_COMMIT * timeout + FIXED_NANOS;
-    long until = world.now() + PATIENCE_NANOS;
+    long until = world.now() + MAX_WAIT_NANOS;
     long idle = 0;
     CompletableFuture<?> write = world.clients().propose(cluster.leader(), 0);
     while (!isCommitted(write)) {

@@ -48,7 +48,7 @@ public final class IdleServerChecks<C, R, S extends StateMachine<C, R>> {
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   /** Time for several rounds of the maintenance of an idle server. */
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
+  private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(60);
 
   private final World<C, R, S> world;
   private final List<Group<C, R, S>> groups;
@@ -82,7 +82,7 @@ public final class IdleServerChecks<C, R, S extends StateMachine<C, R>> {
           .forEach(incarnation ->
               firstTerms.merge(group.id(), incarnation.node().status().term(), Math::max));
     }
-    long until = world.now() + PATIENCE_NANOS;
+    long until = world.now() + MAX_WAIT_NANOS;
     for (List<String> waste = waste(); !waste.isEmpty(); waste = waste()) {
       if (world.now() >= until) {
         throw new InvariantViolation(Property.RESOURCES, String.join("; ", waste));
@@ -97,7 +97,7 @@ public final class IdleServerChecks<C, R, S extends StateMachine<C, R>> {
       Incarnation<C, R, S> incarnation = server.incarnation();
       if (incarnation != null && server.serves() && !incarnation.isWitness()) {
         CompletableFuture<?> taken = incarnation.node().snapshot();
-        world.runUntil(taken::isDone, PATIENCE_NANOS);
+        world.runUntil(taken::isDone, MAX_WAIT_NANOS);
       }
     }
   }

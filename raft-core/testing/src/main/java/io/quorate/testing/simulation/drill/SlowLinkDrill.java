@@ -28,7 +28,7 @@ final class SlowLinkDrill<C, R, S extends StateMachine<C, R>> {
 
   private static final int TIMEOUTS_BETWEEN_WRITES = 2;
   private static final int MAX_WRITES = 200;
-  private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(5);
+  private static final long MAX_WAIT_NANOS = TimeUnit.MINUTES.toNanos(5);
 
   private final World<C, R, S> world;
   private final Settings settings;
@@ -127,7 +127,7 @@ final class SlowLinkDrill<C, R, S extends StateMachine<C, R>> {
   }
 
   private void require(BooleanSupplier condition, String otherwise) {
-    if (!world.runUntil(condition, PATIENCE_NANOS)) {
+    if (!world.runUntil(condition, MAX_WAIT_NANOS)) {
       throw new InvariantViolation(Property.CONVERGENCE, otherwise);
     }
   }

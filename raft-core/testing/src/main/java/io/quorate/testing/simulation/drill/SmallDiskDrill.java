@@ -29,7 +29,7 @@ public final class SmallDiskDrill<C, R, S extends StateMachine<C, R>> {
   private static final int IN_FLIGHT = 8;
   private static final int MAX_COMMANDS = 400;
 
-  private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(2);
+  private static final long MAX_WAIT_NANOS = TimeUnit.MINUTES.toNanos(2);
 
   private final World<C, R, S> world;
   private final HealthyCluster<C, R, S> cluster;
@@ -69,7 +69,7 @@ public final class SmallDiskDrill<C, R, S extends StateMachine<C, R>> {
       writeUntil(() -> status(server).firstIndex() > goal);
     }
     cluster.awaitAgreement();
-    if (!world.runUntil(() -> !status(server).diskFull(), PATIENCE_NANOS)) {
+    if (!world.runUntil(() -> !status(server).diskFull(), MAX_WAIT_NANOS)) {
       throw new InvariantViolation(
           Property.CONVERGENCE,
           "the disk of " + server.id() + " stays full with " + server.disk().logFiles()
@@ -91,7 +91,7 @@ public final class SmallDiskDrill<C, R, S extends StateMachine<C, R>> {
    * that its entries are committed, and the leader may have compacted them.
    */
   private void fillAndRestart(Server<C, R, S> server) {
-    requireNonNull(server.incarnation()).workers().hang("apply", world.now() + PATIENCE_NANOS);
+    requireNonNull(server.incarnation()).workers().hang("apply", world.now() + MAX_WAIT_NANOS);
     writeUntil(() -> {
       Incarnation<C, R, S> leader = world.group().leader();
       return leader != null
@@ -116,7 +116,7 @@ public final class SmallDiskDrill<C, R, S extends StateMachine<C, R>> {
       }
       open.add(world.clients().propose(leader, seed));
       if (open.size() == IN_FLIGHT) {
-        world.runUntil(open.remove()::isDone, PATIENCE_NANOS);
+        world.runUntil(open.remove()::isDone, MAX_WAIT_NANOS);
       }
     }
   }

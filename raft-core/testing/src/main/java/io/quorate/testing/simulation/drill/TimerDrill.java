@@ -73,12 +73,12 @@ final class TimerDrill<C, R, S extends StateMachine<C, R>> {
     group.clients().run().tally().outcome("drill: a timer without commands");
     Instant now = EntryTimeCheck.earliestAt(world.now());
     long untilDue = deadline.isAfter(now) ? Duration.between(now, deadline).toNanos() : 0;
-    long patience = untilDue + TIMEOUTS_TO_FIRE * timeout;
+    long maxWaitNanos = untilDue + TIMEOUTS_TO_FIRE * timeout;
     List<Incarnation<C, R, S>> members = cluster.members();
     CompletableFuture<? extends Optional<?>> watch =
-        watchIfDrawn(members.get(0), deadline, patience);
+        watchIfDrawn(members.get(0), deadline, maxWaitNanos);
     if (!world.runUntil(
-        () -> members.stream().allMatch(each -> hasFired(each, deadline)), patience)) {
+        () -> members.stream().allMatch(each -> hasFired(each, deadline)), maxWaitNanos)) {
       throw new InvariantViolation(
           Property.TIMERS, "the timer of " + deadline + " does not fire in a healthy cluster");
     }
@@ -88,12 +88,12 @@ final class TimerDrill<C, R, S extends StateMachine<C, R>> {
   }
 
   private @Nullable CompletableFuture<? extends Optional<?>> watchIfDrawn(
-      Incarnation<C, R, S> member, Instant deadline, long patience) {
+      Incarnation<C, R, S> member, Instant deadline, long maxWaitNanos) {
     return world.settings().has(RunFeature.WATCHES)
         ? group
             .clients()
             .watches()
-            .watch(member, () -> hasFired(member, deadline), Duration.ofNanos(2 * patience), 1)
+            .watch(member, () -> hasFired(member, deadline), Duration.ofNanos(2 * maxWaitNanos), 1)
         : null;
   }
 

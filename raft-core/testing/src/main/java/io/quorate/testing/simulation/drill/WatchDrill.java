@@ -36,24 +36,24 @@ final class WatchDrill<C, R, S extends StateMachine<C, R>> {
     cluster.awaitAgreement();
     cluster.awaitReads();
     long last = cluster.leader().machine().applied();
-    Duration patience = Duration.ofNanos(TIMEOUTS_TO_WATCH * timeout);
+    Duration maxWait = Duration.ofNanos(TIMEOUTS_TO_WATCH * timeout);
     Watches<C, R, S> watches = group.clients().watches();
     Map<String, CompletableFuture<? extends Optional<?>>> open = new TreeMap<>();
     for (Incarnation<C, R, S> member : cluster.members()) {
       BooleanSupplier hasCommand = () -> member.machine().applied() > last;
-      open.put("on " + member.node().id(), watches.watch(member, hasCommand, patience, 1));
+      open.put("on " + member.node().id(), watches.watch(member, hasCommand, maxWait, 1));
     }
-    var remote = watches.watch(group.remoteClient(1, world.network()), 1, patience);
+    var remote = watches.watch(group.remoteClient(1, world.network()), 1, maxWait);
     world.runFor(2 * timeout);
     cluster.awaitCommit();
     // The state machine of a user may have failed on the command.
     if (cluster.leader().machine().applied() > last) {
       open.forEach((which, watch) -> requireAnswer(world, which, watch));
       // The client asks random servers, and some of those are down or no members.
-      world.runUntil(remote::isDone, patience.toNanos());
+      world.runUntil(remote::isDone, maxWait.toNanos());
       requireAnswer(world, "of a client", remote);
     } else {
-      world.runFor(patience.toNanos());
+      world.runFor(maxWait.toNanos());
     }
     cluster.awaitAgreement();
   }
