@@ -75,16 +75,16 @@ record CatchUpDrill(long seed, int groups, int missed, Duration read) implements
     cluster
         .network()
         .cut(List.of(follower.id()), cluster.hosts().stream().map(Host::id).toList());
-    Duration patience = timeForAllEntries().multipliedBy(2);
+    Duration maxWait = timeForAllEntries().multipliedBy(2);
     CompletableFuture<?> all = CompletableFuture.allOf(leader.nodes().stream()
         .limit(groups)
         .<CompletableFuture<?>>mapMulti((node, commands) -> {
           for (int i = 0; i < missed; i++) {
-            commands.accept(node.propose(0L, patience));
+            commands.accept(node.propose(0L, maxWait));
           }
         })
         .toArray(CompletableFuture<?>[]::new));
-    cluster.requireAnswer(all, patience, "a burst of commands");
+    cluster.requireAnswer(all, maxWait, "a burst of commands");
     cluster.network().mend();
   }
 

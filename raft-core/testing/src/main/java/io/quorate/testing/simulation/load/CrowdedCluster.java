@@ -224,8 +224,8 @@ final class CrowdedCluster {
   }
 
   /** Lets time pass until the condition holds. Returns false if it does not hold in time. */
-  boolean runUntil(BooleanSupplier condition, Duration patience) {
-    long limit = time.now() + patience.toNanos();
+  boolean runUntil(BooleanSupplier condition, Duration maxWait) {
+    long limit = time.now() + maxWait.toNanos();
     while (!condition.getAsBoolean()) {
       if (time.now() >= limit) {
         return false;

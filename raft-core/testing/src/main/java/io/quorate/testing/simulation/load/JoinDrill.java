@@ -30,7 +30,7 @@ record JoinDrill(long seed, Interruption interruption) implements Runnable {
   private static final Duration READ = Duration.ofMillis(50);
   private static final RaftConfig CONFIG =
       RaftConfig.builder().cacheBytes(1).maxBatchBytes(128).build();
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration MAX_WAIT = Duration.ofMinutes(2);
 
   static JoinDrill draw(SplittableRandom random) {
     Interruption[] all = Interruption.values();
@@ -46,7 +46,7 @@ record JoinDrill(long seed, Interruption interruption) implements Runnable {
     NodeId id = joiner.id();
     CompletableFuture<?> addition = caller.change(change -> change.addVoter(id));
     cluster.require(
-        cluster.runUntil(() -> !joiner.status().configuration().isEmpty(), PATIENCE)
+        cluster.runUntil(() -> !joiner.status().configuration().isEmpty(), MAX_WAIT)
             && !joiner.status().configuration().isMember(id),
         Property.CONVERGENCE,
         id + " does not stop at an old configuration");
@@ -61,12 +61,12 @@ record JoinDrill(long seed, Interruption interruption) implements Runnable {
         id + " is told that it was removed while it catches up");
     if (interruption == Interruption.PAUSE || interruption == Interruption.LOST_LEADER) {
       cluster.network().mend();
-      cluster.requireAnswer(addition, PATIENCE, "the addition");
+      cluster.requireAnswer(addition, MAX_WAIT, "the addition");
       return;
     }
-    cluster.requireAnswer(caller.change(change -> change.remove(id)), PATIENCE, "the cancellation");
+    cluster.requireAnswer(caller.change(change -> change.remove(id)), MAX_WAIT, "the cancellation");
     cluster.require(
-        cluster.runUntil(addition::isCompletedExceptionally, PATIENCE),
+        cluster.runUntil(addition::isCompletedExceptionally, MAX_WAIT),
         Property.FUTURES,
         "the cancelled addition does not fail");
     cluster.network().mend();
@@ -74,7 +74,7 @@ record JoinDrill(long seed, Interruption interruption) implements Runnable {
       cluster.kill(leader);
     }
     cluster.require(
-        cluster.runUntil(() -> joiner.status().removed(), PATIENCE),
+        cluster.runUntil(() -> joiner.status().removed(), MAX_WAIT),
         Property.TRUE_REMOVALS,
         id + " does not learn that its addition was cancelled");
   }
@@ -87,11 +87,11 @@ record JoinDrill(long seed, Interruption interruption) implements Runnable {
     cluster.runFor(CONFIG.electionTimeout().toNanos());
     RaftNode<Long, Long> leader = cluster.hosts().get(0).nodes().get(0);
     CompletableFuture<?>[] commands = IntStream.range(0, ENTRIES)
-        .mapToObj(any -> leader.propose(0L, PATIENCE))
+        .mapToObj(any -> leader.propose(0L, MAX_WAIT))
         .toArray(CompletableFuture<?>[]::new);
-    cluster.requireAnswer(CompletableFuture.allOf(commands), PATIENCE, "a burst of commands");
+    cluster.requireAnswer(CompletableFuture.allOf(commands), MAX_WAIT, "a burst of commands");
     cluster.require(
-        cluster.runUntil(cluster::isSettled, PATIENCE),
+        cluster.runUntil(cluster::isSettled, MAX_WAIT),
         Property.CONVERGENCE,
         "the group does not settle");
     return cluster;
