@@ -144,7 +144,7 @@ final class BackoffDrill<C, R, S extends StateMachine<C, R>> {
   }
 
   private boolean hasQuorumWithout(List<NodeId> missing) {
-    return world.atlas().hasQuorum(id -> cluster.runs(id) && !missing.contains(id));
+    return world.diskLossBudget().hasQuorum(id -> cluster.runs(id) && !missing.contains(id));
   }
 
   private void requirePromptCommit(Server<C, R, S> follower, Fault fault) {

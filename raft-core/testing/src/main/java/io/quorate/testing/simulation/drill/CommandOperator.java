@@ -145,7 +145,7 @@ final class CommandOperator<C, R, S extends StateMachine<C, R>> {
         .anyMatch(server -> !server.serves()
             || awaitsSnapshot(server)
             || !status.configuration().isVoter(server.id())
-            || !group.atlas().isReliable(server.id(), status.configuration()));
+            || !group.diskLossBudget().isReliable(server.id(), status.configuration()));
   }
 
   /**

@@ -104,7 +104,8 @@ final class ForceDrill<C, R, S extends StateMachine<C, R>> {
   private List<NodeId> survivors(HealthyCluster<C, R, S> cluster) {
     ClusterConfiguration configuration = cluster.configuration();
     List<NodeId> voters = new ArrayList<>(configuration.voters());
-    voters.removeIf(id -> !cluster.runs(id) || !world.atlas().isReliable(id, configuration));
+    voters.removeIf(
+        id -> !cluster.runs(id) || !world.diskLossBudget().isReliable(id, configuration));
     Collections.shuffle(voters, new Random(random.nextLong()));
     if (world.settings().isWitness(voters.get(0))) {
       Collections.rotate(voters, -1);

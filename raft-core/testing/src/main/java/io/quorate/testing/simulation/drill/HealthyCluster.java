@@ -372,7 +372,8 @@ public final class HealthyCluster<C, R, S extends StateMachine<C, R>> {
     ClusterConfiguration configuration = configuration();
     return running(configuration)
         .filter(incarnation -> !incarnation.isWitness())
-        .filter(incarnation -> group.atlas().isReliable(incarnation.node().id(), configuration))
+        .filter(incarnation ->
+            group.diskLossBudget().isReliable(incarnation.node().id(), configuration))
         .toList();
   }
 

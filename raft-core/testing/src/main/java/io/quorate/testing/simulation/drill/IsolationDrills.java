@@ -119,7 +119,7 @@ final class IsolationDrills<C, R, S extends StateMachine<C, R>> {
     for (NodeId voter : status.configuration().voters()) {
       if (!voter.equals(status.self())
           && isUp(voter)
-          && world.atlas().hasQuorum(node -> isUp(node) && !node.equals(voter))) {
+          && world.diskLossBudget().hasQuorum(node -> isUp(node) && !node.equals(voter))) {
         return voter;
       }
     }

@@ -84,7 +84,7 @@ final class QuiescenceDrills<C, R, S extends StateMachine<C, R>> {
   private void replaceLostVoters() {
     ClusterConfiguration configuration = cluster.configuration();
     for (NodeId voter : configuration.voters()) {
-      if (!down.contains(voter) && !group.atlas().isReliable(voter, configuration)) {
+      if (!down.contains(voter) && !group.diskLossBudget().isReliable(voter, configuration)) {
         change(change -> change.remove(voter));
         change(change -> change.addVoter(voter));
       }
@@ -195,8 +195,8 @@ final class QuiescenceDrills<C, R, S extends StateMachine<C, R>> {
     NodeId leader = before.self();
     List<NodeId> spare = before.configuration().voters().stream()
         .filter(voter -> !voter.equals(leader) && !down.contains(voter))
-        .filter(
-            voter -> group.atlas().hasQuorum(node -> !down.contains(node) && !node.equals(voter)))
+        .filter(voter ->
+            group.diskLossBudget().hasQuorum(node -> !down.contains(node) && !node.equals(voter)))
         .toList();
     if (spare.isEmpty()) {
       return;

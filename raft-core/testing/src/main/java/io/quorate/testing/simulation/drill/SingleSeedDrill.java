@@ -67,6 +67,6 @@ final class SingleSeedDrill<C, R, S extends StateMachine<C, R>> {
   private boolean isBack() {
     Incarnation<C, R, S> leader = servers.leader();
     return leader != null
-        && world.atlas().isReliable(SEED, leader.node().status().configuration());
+        && world.diskLossBudget().isReliable(SEED, leader.node().status().configuration());
   }
 }

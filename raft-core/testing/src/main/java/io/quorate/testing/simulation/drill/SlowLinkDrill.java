@@ -134,7 +134,7 @@ final class SlowLinkDrill<C, R, S extends StateMachine<C, R>> {
 
   private boolean isSpare(NodeId member) {
     return cluster.configuration().isVoter(member)
-        && world.atlas().hasQuorum(node -> {
+        && world.diskLossBudget().hasQuorum(node -> {
           Server<C, R, S> server = world.servers().find(node);
           return server != null && server.serves() && !node.equals(member);
         });

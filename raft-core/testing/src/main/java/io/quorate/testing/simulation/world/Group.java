@@ -72,7 +72,7 @@ public final class Group<C, R, S extends StateMachine<C, R>> {
   private final Clients<C, R, S> clients;
   private final Map<Integer, RemoteClient<C, R>> remoteClients = new TreeMap<>();
   private final RemoteResults<R> results = new RemoteResults<>();
-  private final DiskLossBudget atlas;
+  private final DiskLossBudget diskLossBudget;
   private final EntryMemoryCheck memory;
   private final Replicas<C, R, S> replicas;
 
@@ -106,7 +106,7 @@ public final class Group<C, R, S extends StateMachine<C, R>> {
     this.replicas = new Replicas<>(run, workload, directories);
     this.memory = new EntryMemoryCheck(run);
     servers.values().forEach(server -> firstDisks.put(server.id(), server.disk()));
-    this.atlas =
+    this.diskLossBudget =
         new DiskLossBudget(run.oracle(), this::isDiskLost, run.settings()::isWitness, changing);
   }
 
@@ -135,8 +135,8 @@ public final class Group<C, R, S extends StateMachine<C, R>> {
     return times;
   }
 
-  public DiskLossBudget atlas() {
-    return atlas;
+  public DiskLossBudget diskLossBudget() {
+    return diskLossBudget;
   }
 
   private boolean isFirst() {
@@ -162,7 +162,7 @@ public final class Group<C, R, S extends StateMachine<C, R>> {
   boolean mayLose(NodeId server) {
     // The first voters of a new group may have stored nothing yet, from which the atlas could tell.
     boolean isNew = !firstDisks.isEmpty() && !isDeleted && run.oracle().committed() == 0;
-    return !isNew && atlas.mayLose(server);
+    return !isNew && diskLossBudget.mayLose(server);
   }
 
   /** Returns the check of the entries in memory. */

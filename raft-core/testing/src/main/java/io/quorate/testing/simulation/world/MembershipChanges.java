@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 public final class MembershipChanges<C, R, S extends StateMachine<C, R>> {
   private final SimulatedServers<C, R, S> servers;
   private final OpenRequests requests;
-  private final DiskLossBudget atlas;
+  private final DiskLossBudget diskLossBudget;
   private final FirstViolation violations;
   private final List<Requested> underWay = new ArrayList<>();
   private int requested;
@@ -37,11 +37,11 @@ public final class MembershipChanges<C, R, S extends StateMachine<C, R>> {
   public MembershipChanges(
       SimulatedServers<C, R, S> servers,
       OpenRequests requests,
-      DiskLossBudget atlas,
+      DiskLossBudget diskLossBudget,
       FirstViolation violations) {
     this.servers = servers;
     this.requests = requests;
-    this.atlas = atlas;
+    this.diskLossBudget = diskLossBudget;
     this.violations = violations;
   }
 
@@ -86,9 +86,9 @@ public final class MembershipChanges<C, R, S extends StateMachine<C, R>> {
       underWay.forEach(other -> changes.add(other.change));
     }
     List<ClusterConfiguration> starts = new ArrayList<>(List.of(now));
-    starts.addAll(atlas.possibleConfigurations());
+    starts.addAll(diskLossBudget.possibleConfigurations());
     return ChangeOutcomes.ofAny(changes, starts).stream()
-        .allMatch(next -> atlas.hasQuorum(next, now));
+        .allMatch(next -> diskLossBudget.hasQuorum(next, now));
   }
 
   /** Returns the leader and the other running members in turn. */

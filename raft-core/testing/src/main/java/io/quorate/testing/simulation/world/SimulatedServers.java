@@ -231,7 +231,7 @@ public final class SimulatedServers<C, R, S extends StateMachine<C, R>> {
 
   /** Returns whether all groups can go on if only these servers run. */
   public boolean canGoOn(Predicate<NodeId> running) {
-    return presentGroups().allMatch(group -> group.atlas().canGoOn(running));
+    return presentGroups().allMatch(group -> group.diskLossBudget().canGoOn(running));
   }
 
   /** Returns whether all groups have committed an entry. Before that, they may need all seeds. */

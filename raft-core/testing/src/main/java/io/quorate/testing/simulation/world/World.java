@@ -92,8 +92,8 @@ public final class World<C, R, S extends StateMachine<C, R>> {
       network.carryExtensions(); // Light snapshots and keys need the features of the members.
     }
     servers = new SimulatedServers<>(run, network, all, groups);
-    changes =
-        new MembershipChanges<>(servers, group().clients().requests(), atlas(), run.violations());
+    changes = new MembershipChanges<>(
+        servers, group().clients().requests(), diskLossBudget(), run.violations());
     operations = new PlannedRequests<>(
         settings,
         servers,
@@ -310,8 +310,8 @@ public final class World<C, R, S extends StateMachine<C, R>> {
     return residents;
   }
 
-  public DiskLossBudget atlas() {
-    return group().atlas();
+  public DiskLossBudget diskLossBudget() {
+    return group().diskLossBudget();
   }
 
   /** Counts the run, and closes the real files of the state machines, if they have any. */
