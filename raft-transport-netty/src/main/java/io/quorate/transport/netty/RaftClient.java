@@ -419,9 +419,9 @@ public final class RaftClient<C, R> implements AutoCloseable {
    * contains every command that had completed before this call. {@code Recovery.restore} begins a
    * new cluster with it.
    *
-   * <p>The client chooses a follower, which takes a snapshot. It skips a server that is blamed for
-   * a state divergence, and begins again on another server if its source is gone. The file gets its
-   * name when it is complete and durable. Closing the client ends the backup.
+   * <p>The client chooses a follower, which takes a snapshot. It skips a server that is marked as
+   * diverged, and begins again on another server if its source is gone. The file gets its name when
+   * it is complete and durable. Closing the client ends the backup.
    *
    * @param file new file, in an existing directory
    * @return completes with the description of the backup. It fails like {@link #snapshot}, or with
@@ -432,7 +432,8 @@ public final class RaftClient<C, R> implements AutoCloseable {
   }
 
   /**
-   * Writes a backup with the state of this server, even if it is blamed; see {@link #backup(Path)}.
+   * Writes a backup with the state of this server, even if it is marked as diverged; see
+   * {@link #backup(Path)}.
    */
   public CompletableFuture<Backup> backup(Path file, NodeId server) {
     return new BackupDownload(client, file, timeout).start(requireNonNull(server, "server"));
