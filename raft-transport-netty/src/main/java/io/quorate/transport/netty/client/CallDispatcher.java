@@ -171,7 +171,7 @@ final class CallDispatcher {
     long waited = now - call.aloneSince;
     // A server that completes other requests may be overloaded, and early copies would add to that.
     return call.heldFailure == null
-        && ((waited >= patience(call) && !isInMovingQueue(first, now))
+        && ((waited >= maxWaitNanos(call) && !isInMovingQueue(first, now))
             || (waited >= call.deadline - now
                 && !sender.servers().hasHelpedSince(first.server, first.madeAt)));
   }
@@ -187,7 +187,7 @@ final class CallDispatcher {
         && (!session.isOldest(command) || now - copiedAt < MOVING_NANOS);
   }
 
-  private long patience(ClientCall<?> call) {
+  private long maxWaitNanos(ClientCall<?> call) {
     return sender.attemptNanos << Math.min(call.attempts(), 2);
   }
 
@@ -263,7 +263,7 @@ final class CallDispatcher {
     if (!retries || call instanceof BackupCall) {
       return call.deadline;
     }
-    long longest = call.isMovable() ? 4 * sender.attemptNanos : patience(call);
+    long longest = call.isMovable() ? 4 * sender.attemptNanos : maxWaitNanos(call);
     if (call instanceof WatchCall<?> watch) {
       longest = watch.waitNanos(now) + sender.attemptNanos;
     }
