@@ -20,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class OtherClusters {
   private static final int MAX_SERVERS = 16;
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
+  private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private record Contact(GroupId group, long at) {}
 
@@ -60,6 +60,6 @@ public final class OtherClusters {
 
   private void removeSilent() {
     long now = System.nanoTime();
-    contacts.values().removeIf(contact -> now - contact.at >= PATIENCE_NANOS);
+    contacts.values().removeIf(contact -> now - contact.at >= TIMEOUT_NANOS);
   }
 }
