@@ -42,7 +42,7 @@ public final class Reachability {
   private record Stall(long at, boolean isRepeated) {}
 
   private final NodeId self;
-  private final long patience;
+  private final long deadAfterNanos;
   private final LongSupplier clock;
 
   /** Servers to which this one should be connected. Strangers can claim any other name. */
@@ -82,7 +82,7 @@ public final class Reachability {
     this.clock = clock;
     this.self = self;
     this.loopback = new LoopbackMonitor(self);
-    this.patience = deadAfter.toNanos();
+    this.deadAfterNanos = deadAfter.toNanos();
     this.pong = Pong.newBuilder().addReached(self.value()).build();
   }
 
@@ -139,7 +139,7 @@ public final class Reachability {
 
   private @Nullable Stall recentStall(NodeId server) {
     Stall stall = stalls.get(server);
-    return stall != null && (clock.getAsLong() - stall.at) / 3 < patience ? stall : null;
+    return stall != null && (clock.getAsLong() - stall.at) / 3 < deadAfterNanos ? stall : null;
   }
 
   void cannotConnect(NodeId server, NodeAddress address, DialFailure why) {
@@ -231,13 +231,13 @@ public final class Reachability {
     for (NodeId peer : peers) {
       Outage outage = outages.get(peer);
       // After a restart of the peer, another server may connect a moment before this one.
-      NodeId witness = witnessOf(peer, patience);
+      NodeId witness = witnessOf(peer, deadAfterNanos);
       // If neither server reaches the other one, the one with the first name reports it.
       boolean isReporter = callers.contains(peer) || self.compareTo(peer) < 0;
       if (outage != null
           && witness != null
           && isReporter
-          && clock.getAsLong() - outage.since >= patience) {
+          && clock.getAsLong() - outage.since >= deadAfterNanos) {
         findings.add(new Finding(
             Transport.UNREACHABLE,
             peer,
