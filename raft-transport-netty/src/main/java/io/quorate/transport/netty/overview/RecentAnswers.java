@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecentAnswers implements OverviewRound.Servers {
   /** Time for which a round waits for fresh answers. */
-  static final long PATIENCE_MILLIS = 400;
+  static final long TIMEOUT_MILLIS = 400;
 
   /** Age from which an open question is overdue. */
   static final long SILENT_MILLIS = 1_400;
@@ -95,7 +95,7 @@ final class RecentAnswers implements OverviewRound.Servers {
     if (exchange.answer != null && exchange.answer.response == null) {
       until = begunAt;
     } else if (exchange.answer != null || action instanceof ClientRequest.ListGroupsOf) {
-      until = Math.min(until, begunAt + PATIENCE_MILLIS);
+      until = Math.min(until, begunAt + TIMEOUT_MILLIS);
     }
     waiters.add(new Waiter(exchange, until, handler));
   }

@@ -53,7 +53,7 @@ class RecentAnswersTest {
     round();
     answer(2);
     assertThat(after(0)).containsExactly("a:1 answer 2");
-    assertThat(after(RecentAnswers.PATIENCE_MILLIS)).endsWith("b:1 answer 1");
+    assertThat(after(RecentAnswers.TIMEOUT_MILLIS)).endsWith("b:1 answer 1");
 
     now = RecentAnswers.SILENT_MILLIS;
     round();
@@ -69,7 +69,7 @@ class RecentAnswersTest {
     answer(1);
     now += 60_000;
     round();
-    assertThat(after(RecentAnswers.PATIENCE_MILLIS)).isEmpty();
+    assertThat(after(RecentAnswers.TIMEOUT_MILLIS)).isEmpty();
   }
 
   @Test
