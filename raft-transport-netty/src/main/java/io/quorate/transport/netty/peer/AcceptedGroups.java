@@ -49,7 +49,7 @@ final class AcceptedGroups {
   private final boolean hearsServer;
 
   private final PerGroup<Judgement> judgements;
-  private final SeedProbes questions;
+  private final SeedProbes seedProbes;
 
   /**
    * The decision about a group.
@@ -66,7 +66,7 @@ final class AcceptedGroups {
     this.local = local;
     this.hearsServer = caller.proved() || !local.clusters().hasAnyNumber();
     this.judgements = new PerGroup<>(local.clusters());
-    this.questions = new SeedProbes(connection, caller, local);
+    this.seedProbes = new SeedProbes(connection, caller, local);
     if (!caller.proved()) {
       judgements.put(caller.own().group(), new Judgement(null, caller.own(), true));
     }
@@ -81,12 +81,12 @@ final class AcceptedGroups {
     }
     judgements.put(group, new Judgement(told, null, false));
     if (told.getDisk() == 0) {
-      questions.onMissing(own);
+      seedProbes.onMissing(own);
     }
-    if (questions.isOpen(group)) {
+    if (seedProbes.isOpen(group)) {
       ClusterView others = viewOf(told);
       if (!others.cluster().isKnown()) {
-        questions.onDenied(group);
+        seedProbes.onDenied(group);
       } else if (own.view().isToldBy(others)) {
         local.receiver().clusterTold(group, others.cluster());
       }
@@ -95,7 +95,7 @@ final class AcceptedGroups {
 
   /** Asks the sender whether it has a cluster for a group in which this server is an empty seed. */
   void onEmptySeed(GroupId group) {
-    questions.ask(group);
+    seedProbes.ask(group);
   }
 
   /** Returns whether this server accepts messages of this group. */

@@ -59,7 +59,7 @@ public final class OutgoingLink {
   private final ByteLimit payloads;
   private final ByteLimit smallMessages = new ByteLimit(MessageWriter.MAX_SMALL_BYTES);
   private final LinkAddresses addresses;
-  private final ReconnectBackoff pauses = new ReconnectBackoff();
+  private final ReconnectBackoff backoff = new ReconnectBackoff();
   private final LinkStalls stalls;
   private final LinkTimer retry;
   private final LinkTimer nextAddress;
@@ -117,7 +117,7 @@ public final class OutgoingLink {
     LinkAttempt present = connected == null ? attempt : connected.attempt;
     if (addresses.list(listed)) {
       stalls.reset();
-      pauses.reset();
+      backoff.reset();
       if (present == null || !present.address.equals(addresses.first())) {
         disconnect("moved to " + addresses.first());
       } else if (connected != null) {
@@ -272,7 +272,7 @@ public final class OutgoingLink {
 
   /** Ends an attempt while addresses are untried. Later ones get all their time, for slow links. */
   private void giveWay() {
-    if (attempt != null && connected == null && pauses.failures() + 1 < addresses.count()) {
+    if (attempt != null && connected == null && backoff.failures() + 1 < addresses.count()) {
       onFailed(attempt, DialFailure.of("no answer yet"));
     }
   }
@@ -351,7 +351,7 @@ public final class OutgoingLink {
     leave(
         isConnectedBeside(done.address) ? "the node has moved to " + done.address : renewal,
         done.handsOver());
-    pauses.reset();
+    backoff.reset();
     addresses.onConnected(done.address, connection);
     shares(done.caller.own().group());
     MessageWriter writer = new MessageWriter(connection, done.caller);
@@ -371,7 +371,7 @@ public final class OutgoingLink {
 
   private void planReturn(NodeAddress used) {
     local.events().usesFallback(target, used, addresses.first());
-    retry.start(pauses.beforeReturn());
+    retry.start(backoff.beforeReturn());
   }
 
   void onRefused(Refusal refusal) {
@@ -414,10 +414,10 @@ public final class OutgoingLink {
       headStart.start(HEAD_START_MILLIS);
     } else {
       addresses.rotate();
-      retry.start(pauses.beforeRetry());
+      retry.start(backoff.beforeRetry());
       fallBack(failed);
     }
-    if (fallback == null && pauses.failures() > 0) {
+    if (fallback == null && backoff.failures() > 0) {
       waiting.clear(); // Otherwise old messages would cause attempts for ever.
     }
   }
@@ -433,7 +433,7 @@ public final class OutgoingLink {
     connected.renewal.stop();
     connected = null;
     retry.cancel();
-    pauses.reset();
+    backoff.reset();
     // Either end replaces a connection without the secret as soon as it knows more.
     boolean isRenewal = !hasStalled && !lost.caller.own().hasNumber();
     local.events().lost(target, lane, why, hasStalled, isRenewal);
@@ -442,8 +442,8 @@ public final class OutgoingLink {
     if (attempt != null && !attempt.hasSentProof() && !attempt.address.equals(addresses.next())) {
       attempt = null;
     }
-    if (!keptUp || !pauses.takeInstantRetry()) {
-      retry.start(pauses.beforeRetry());
+    if (!keptUp || !backoff.takeInstantRetry()) {
+      retry.start(backoff.beforeRetry());
       return;
     }
     connect();
