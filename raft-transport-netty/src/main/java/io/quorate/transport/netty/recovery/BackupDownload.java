@@ -52,7 +52,7 @@ public final class BackupDownload {
   private static final Duration PART_TIMEOUT = Duration.ofMinutes(1);
 
   /** Time after which a download without a connection to its source looks for another one. */
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final RunningClient client;
   private final Path file;
@@ -165,7 +165,7 @@ public final class BackupDownload {
   private Bytes readOrReplace(Source source, long offset) {
     if (!isLocal) {
       try {
-        return read(source, offset, PATIENCE);
+        return read(source, offset, TIMEOUT);
       } catch (CompletionException e) {
         boolean isSilent = e.getCause() instanceof UnavailableException;
         replaceSource(isSilent ? source.server : null);
@@ -289,8 +289,8 @@ public final class BackupDownload {
 
   /**
    * Returns the servers whose state differs according to a report, if the other voters with state
-   * machines are a majority. A blamed server refuses the backup itself, but one of an older release
-   * does not know of the blame.
+   * machines are a majority. A diverged server refuses the backup itself, but one of an older
+   * release does not know of the mark.
    */
   private static List<NodeId> outvoted(ServerReport report) {
     List<NodeId> differing = report.health().findings().stream()
