@@ -367,7 +367,7 @@ public final class ClientServers {
     members =
         status.leader() == null ? List.of() : List.copyOf(status.configuration().members());
     if (scope == Scope.MEMBERS) {
-      contacts.detours.onMembers(status.configuration());
+      contacts.fallbacks.onMembers(status.configuration());
     }
     NodeAddress before = current();
     Set<NodeAddress> all = new LinkedHashSet<>();
@@ -377,7 +377,7 @@ public final class ClientServers {
         .filter(AddressChecks::isValid)
         .map(NodeAddress::of)
         .filter(address -> scope == Scope.MEMBERS || given.contains(address))
-        .flatMap(contacts.detours::waysTo)
+        .flatMap(contacts.fallbacks::waysTo)
         .forEach(all::add);
     isDirect = all.stream().anyMatch(address -> history(address).id != null);
     all.addAll(given);

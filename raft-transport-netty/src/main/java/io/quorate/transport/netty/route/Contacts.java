@@ -9,7 +9,7 @@ import java.util.Set;
 
 /** The addresses at which a client finds its group. Both of its lanes share this knowledge. */
 final class Contacts {
-  final FallbackAddresses detours = new FallbackAddresses();
+  final FallbackAddresses fallbacks = new FallbackAddresses();
 
   private final List<NodeAddress> given;
 
@@ -66,6 +66,6 @@ final class Contacts {
   void reset() {
     usable.retainAll(given);
     down.clear();
-    detours.reset();
+    fallbacks.reset();
   }
 }

@@ -38,7 +38,7 @@ public final class RouteFinder {
 
   private final ClientServers servers;
   private final Contacts contacts;
-  private final FallbackAddresses detours;
+  private final FallbackAddresses fallbacks;
   private final Prober prober;
 
   /** Addresses with an open question. */
@@ -50,7 +50,7 @@ public final class RouteFinder {
   public RouteFinder(ClientServers servers, Prober prober) {
     this.servers = servers;
     this.contacts = servers.contacts;
-    this.detours = contacts.detours;
+    this.fallbacks = contacts.fallbacks;
     this.prober = prober;
   }
 
@@ -77,7 +77,7 @@ public final class RouteFinder {
     if (!servers.isAvoided(first, now) && (!contacts.isUp(first) || isNewWay(first, address))) {
       visit(first, now);
     }
-    servers.all().stream().filter(detours::isOpen).forEach(name -> visit(name, now));
+    servers.all().stream().filter(fallbacks::isOpen).forEach(name -> visit(name, now));
     if (servers.isAvoided(servers.current(), now)) {
       onFailure(now);
     }
@@ -87,7 +87,7 @@ public final class RouteFinder {
    * The server that gets the calls must tell of moves too, because the other one may stop first.
    */
   private boolean isNewWay(NodeAddress first, NodeAddress answered) {
-    return detours.hasNames() && !first.equals(answered);
+    return fallbacks.hasNames() && !first.equals(answered);
   }
 
   /** Looks for other servers after one has not helped, unless the calls have a promising one. */
@@ -103,11 +103,11 @@ public final class RouteFinder {
   }
 
   private void followMoves(NodeAddress address) {
-    if (detours.hasNames() && servers.all().contains(address) && !servers.isClosed()) {
+    if (fallbacks.hasNames() && servers.all().contains(address) && !servers.isClosed()) {
       servers
           .link(address)
           .subscribeToHosts(
-              hosts -> detours.onHosts(hosts).forEach(moved -> visit(moved, System.nanoTime())));
+              hosts -> fallbacks.onHosts(hosts).forEach(moved -> visit(moved, System.nanoTime())));
     }
   }
 
@@ -121,7 +121,7 @@ public final class RouteFinder {
         tryDetour(address, then);
         return;
       }
-      if (detours.close(address, status.self())) {
+      if (fallbacks.close(address, status.self())) {
         LOG.info("{} leads to {} again", address, status.self());
         servers.onStatus(status, then);
       }
@@ -138,12 +138,12 @@ public final class RouteFinder {
   }
 
   private void tryDetour(NodeAddress name, long now) {
-    NodeAddress detour = detours.untried(name);
+    NodeAddress detour = fallbacks.untried(name);
     if (detour == null || servers.isClosed() || servers.link(name).leadsTo(detour.host())) {
       return;
     }
     ask(detour, now, status -> {
-      if (status != null && detours.open(name, detour, status.self())) {
+      if (status != null && fallbacks.open(name, detour, status.self())) {
         LOG.warn(
             "{} does not lead to {}, so this client uses {} until it does",
             name,
