@@ -13,10 +13,6 @@ import picocli.CommandLine.ParseResult;
 final class HelpRequests {
   private static final String ADVICE = ". Write -- before arguments that begin with a hyphen";
 
-  /** The commands that change something, and whose arguments may well be {@code -h}. */
-  private static final List<String> TAKE_ANY_TEXT =
-      List.of("quorate map put", "quorate map remove", "quorate lock run");
-
   private HelpRequests() {}
 
   /** Refuses a request for the help or the version that may be a name, a key or a value. */
@@ -31,9 +27,12 @@ final class HelpRequests {
     if (options.stream().noneMatch(word -> word.matches("-[hV]+(=.*)?|--(help|version)(=.*)?"))) {
       throw new ParameterException(last, "an argument is no option" + ADVICE);
     }
-    if (TAKE_ANY_TEXT.contains(last.getCommandSpec().qualifiedName())
-        && !last.getParseResult().matchedPositionals().isEmpty()) {
-      throw new ParameterException(last, "--help and --version take no arguments" + ADVICE);
+    String command = last.getCommandSpec().qualifiedName();
+    int arguments = last.getParseResult().matchedPositionals().size();
+    // The option stands where a value or an argument of a program would.
+    if ((command.equals("quorate map put") && arguments == 2)
+        || (command.equals("quorate lock run") && arguments > 0)) {
+      throw new ParameterException(last, "--help or --version may be meant as data" + ADVICE);
     }
   }
 }

@@ -142,6 +142,10 @@ class MapCommandTest {
     assertThat(Run.of("backup", "-hourly").code()).isEqualTo(2);
     for (String option : List.of("-h", "-V", "-hV", "--help", "--version")) {
       assertThat(map("put", option).code()).isZero();
+      assertThat(map("put", "hyphen", option).code()).isZero();
+      assertThat(map("put", "hyphen", "k", "v", option).code()).isZero();
+      assertThat(map("remove", "hyphen", option).code()).isZero();
+      assertThat(map("remove", "hyphen", "k", option).code()).isZero();
       assertThat(map("list", "hyphen", option).code()).isZero();
       assertThat(Run.of("backup", "file", option).code()).isZero();
     }
