@@ -136,6 +136,7 @@ class LockContentionTest {
       for (Fault fault : round) {
         Line holder = awaitHolderAfter(token);
         token = holder.token;
+        assertThat(scripts).as(this::describe).allMatch(any -> any.tool.isAlive());
         Script script = scripts.get(holder.script);
         outcomes.merge(
             fault + "/" + script.deaf + " " + finish(script, token, fault), 1, Integer::sum);
@@ -146,6 +147,9 @@ class LockContentionTest {
       Line holder = awaitHolderAfter(token);
       token = holder.token;
       finish(scripts.get(holder.script), token, Fault.NONE);
+    }
+    for (Script script : scripts) {
+      assertThat(script.tool.awaitExit(Await.LIMIT)).as(script.tool::output).isZero();
     }
 
     List<Long> tokens = lines().stream().map(Line::token).toList();
