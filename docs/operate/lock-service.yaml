@@ -74,7 +74,7 @@ spec:
             - -XX:+ExitOnOutOfMemoryError
             - -XX:MaxRAMPercentage=50
             - -jar
-            - /usr/local/bin/quorate.jar
+            - /app/quorate.jar
           args:
             - server
             - /etc/quorate/locks.properties

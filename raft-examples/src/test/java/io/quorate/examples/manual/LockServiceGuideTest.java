@@ -85,6 +85,13 @@ class LockServiceGuideTest {
     assertThat(NodeAddress.parseSeeds(overrides.get("seeds"))).containsKey(values.id());
   }
 
+  @Test
+  void theImageKeepsTheJarWhereReleasedManifestsRunIt() {
+    assertThat(find("COPY quorate.jar (.*)", GUIDE.file())).isEqualTo("/app/");
+    assertThat(find("- -jar\n +- (.*)", GUIDE.file().resolveSibling("lock-service.yaml")))
+        .isEqualTo("/app/quorate.jar");
+  }
+
   private static String find(String regex, Path file) {
     return Page.groups(Pattern.compile(regex), Repository.read(file)).get(0);
   }

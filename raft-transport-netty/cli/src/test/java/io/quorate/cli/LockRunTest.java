@@ -18,12 +18,16 @@ import io.quorate.structures.Structures;
 import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.loopback.LoopbackPorts;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -89,6 +93,7 @@ class LockRunTest {
   @BeforeEach
   void chooseALock() {
     proxy.set(TcpProxy.State.OPEN);
+    proxy.tap(OutputStream::nullOutputStream);
     name = directory.toString();
     lock = structures.leasedLock(name);
   }
@@ -237,7 +242,7 @@ class LockRunTest {
       throws Exception {
     try (ChildProcess tool =
         start(process(words("--lease=12s", "--", "sh", "-c", STUBBORN_CHILD, name)))) {
-      ProcessHandle child = awaitChild();
+      ProcessHandle child = awaitProcess("child");
       if (fault.equals("cut")) {
         proxy.set(TcpProxy.State.HELD);
       } else {
@@ -256,7 +261,7 @@ class LockRunTest {
   @Test
   void aReleaseByAnotherProcessEndsTheProgram() throws Exception {
     var holder = inThread("--lease=8s", "--", "sh", "-c", STUBBORN_CHILD, name);
-    ProcessHandle child = awaitChild();
+    ProcessHandle child = awaitProcess("child");
 
     assertThat(lock.release(lock.getHolder().orElseThrow().fence())).isTrue();
 
@@ -265,8 +270,106 @@ class LockRunTest {
     assertThat(child.info().command()).isEmpty();
   }
 
-  private ProcessHandle awaitChild() throws IOException {
-    Path file = directory.resolve("child");
+  @Test
+  @Tag("thorough")
+  void anOrphanEndsWithItsOwnRunAndWithNoOther() throws Exception {
+    String script = """
+        cd "$0"
+        orphan() {
+          (sh -c 'echo $$ > $0.new; mv $0.new $0; exec sleep 120' $1 &)
+          until [ -e $1 ] || [ $((j += 1)) -gt 1200 ]; do sleep 0.1; done
+        }
+        trap 'trap "" TERM; orphan child; exit' TERM
+        orphan $1
+        while [ $((i += 1)) -lt 1200 ]; do sleep 0.1; done
+        """;
+    List<String> inner = words("--lease=1h", "--", "sh", "-c", script, name, "nested");
+    inner.set(inner.indexOf(name), name + "-inner");
+    List<String> outer = words("--lease=12s", "--");
+    outer.addAll(process(inner).command());
+    List<String> other = words("--lease=12s", "--", "sh", "-c", script, name, "early");
+    other.set(other.indexOf(name), name + "-other");
+    try (ChildProcess nesting = start(process(outer));
+        ChildProcess tool = start(process(other))) {
+      ProcessHandle nested = awaitProcess("nested");
+      ProcessHandle early = awaitProcess("early");
+
+      signal("TERM", tool);
+      ProcessHandle late = awaitProcess("child");
+      tool.awaitExit(Await.LIMIT);
+
+      assertThat(early.info().command()).isEmpty();
+      assertThat(late.info().command()).isEmpty();
+      assertThat(nested.info().command()).isPresent();
+
+      // The inner command dies without any cleanup, so only the outer one can end its orphan.
+      ProcessHandle.of(nesting.pid())
+          .orElseThrow()
+          .children()
+          .forEach(ProcessHandle::destroyForcibly);
+
+      assertThat(nesting.awaitExit(Await.LIMIT)).isEqualTo(137);
+      assertThat(nested.info().command()).isEmpty();
+    }
+  }
+
+  /** The first request with the lock's name asks for it, and the second one renews it. */
+  @ParameterizedTest
+  @Tag("thorough")
+  @CsvSource({
+    "1, --timeout=3s, --wait=1h, 0",
+    "2, --timeout=3s, --wait=1h, 0",
+    "2, --lease=8s, --wait=1h, 0",
+    "1, --timeout=3s, --wait=0, 125",
+    "2, --lease=8s, --wait=0, 125"
+  })
+  void aWaiterOutlastsAStall(int request, String limit, String wait, int code) {
+    var opened = new CompletableFuture<Void>();
+    beforeRequest(request, () -> {
+      proxy.set(TcpProxy.State.HELD);
+      CompletableFuture.delayedExecutor(5, TimeUnit.SECONDS).execute(() -> {
+        proxy.set(TcpProxy.State.OPEN);
+        opened.complete(null);
+      });
+    });
+
+    Run run = run(limit, wait, "--", "touch", name + "/ran");
+
+    assertThat(opened).succeedsWithin(Await.LIMIT);
+    assertThat(run.code()).as(run.err()).isEqualTo(code);
+    assertThat(Files.exists(directory.resolve("ran"))).isEqualTo(code == 0);
+  }
+
+  @Test
+  void aWaiterQueuesAgainIfItsLockIsGoneBeforeTheStart() {
+    var released = new CompletableFuture<Boolean>();
+    beforeRequest(
+        2, () -> released.complete(lock.release(lock.getHolder().orElseThrow().fence())));
+
+    assertThat(run("--", "sh", "-c", "exit 3")).isEqualTo(new Run(3, "", ""));
+    assertThat(released).isCompletedWithValue(true);
+  }
+
+  private void beforeRequest(int number, Runnable fault) {
+    AtomicInteger requests = new AtomicInteger();
+    proxy.tap(() -> new OutputStream() {
+      @Override
+      public void write(int single) {
+        throw new UnsupportedOperationException();
+      }
+
+      @Override
+      public void write(byte[] bytes, int offset, int length) {
+        if (new String(bytes, offset, length, ISO_8859_1).contains(name)
+            && requests.incrementAndGet() == number) {
+          fault.run();
+        }
+      }
+    });
+  }
+
+  private ProcessHandle awaitProcess(String fileWithId) throws IOException {
+    Path file = directory.resolve(fileWithId);
     Await.until(() -> Files.exists(file));
     return ProcessHandle.of(Long.parseLong(Files.readString(file).strip())).orElseThrow();
   }

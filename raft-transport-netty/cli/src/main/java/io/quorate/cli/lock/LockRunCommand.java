@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.cli.lock;
 
+import io.quorate.CommandFailedException;
+import io.quorate.NodeStoppedException;
+import io.quorate.RaftException;
 import io.quorate.cli.cluster.ClusterCommand;
 import io.quorate.cli.cluster.GroupOne;
 import io.quorate.cli.console.ArgumentConverters;
@@ -21,6 +24,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -43,6 +47,9 @@ public final class LockRunCommand extends ClusterCommand {
   private static final int TAKEN = 75; // EX_TEMPFAIL of sysexits.h
   private static final int IN_DOUBT = 124;
   private static final int CANNOT_START = 127;
+
+  /** After so many slow or failed tries, a host with a bad link lets the others have the lock. */
+  private static final int FIRST_RENEWALS = 3;
 
   @Parameters(index = "0", paramLabel = "NAME", description = "Name of the lock.")
   private String name;
@@ -77,6 +84,8 @@ public final class LockRunCommand extends ClusterCommand {
           + " after half of it, and SIGKILL after four fifths. Default: 30s.")
   private Duration lease = Duration.ofSeconds(30);
 
+  private long waitingSince;
+
   @Override
   public Integer call() throws Exception {
     List<String> words = spec.root().commandLine().getParseResult().originalArgs();
@@ -107,41 +116,98 @@ public final class LockRunCommand extends ClusterCommand {
       // A wait for the lock would hide a wrong address.
       awaitFirstAnswer(client, structures.counter("-").getAsync());
       try (Signals signals = new Signals()) {
-        Optional<LockHandle> handle = acquire(lock, signals);
-        return handle.isPresent()
-            ? runHolding(lock, handle.get(), signals)
-            : signals.firstExitCode.getNow(TAKEN);
+        return waitAndRun(lock, signals);
       }
     } catch (IllegalArgumentException e) {
       throw new UsageException(Output.reasonOf(e));
     }
   }
 
-  private Optional<LockHandle> acquire(LeasedLock lock, Signals signals) {
-    // A timed wait takes a slow cluster for a lock that is taken, so it must not be the only try.
-    Optional<LockHandle> handle = lock.tryAcquire();
-    if (handle.isPresent() || wait.isZero()) {
-      return handle;
+  private int waitAndRun(LeasedLock lock, Signals signals) throws InterruptedException {
+    waitingSince = System.nanoTime();
+    while (!signals.firstExitCode.isDone()) {
+      LockHandle handle = acquire(lock, signals).orElse(null);
+      if (handle == null) {
+        break;
+      }
+      Renewals renewals = confirm(lock, handle, signals);
+      if (renewals != null) {
+        return runHolding(handle, renewals, signals);
+      }
     }
-    CompletableFuture<Optional<LockHandle>> granted = lock.tryAcquireAsync(wait);
+    return signals.firstExitCode.getNow(TAKEN);
+  }
+
+  private Duration waitLeft() {
+    return wait.minusNanos(System.nanoTime() - waitingSince);
+  }
+
+  private boolean isWaitOver() {
+    return waitLeft().compareTo(Duration.ZERO) <= 0;
+  }
+
+  private void throwUnlessWaitGoesOn(RaftException failure) {
+    if (isWaitOver()
+        || failure instanceof CommandFailedException
+        || failure instanceof NodeStoppedException) {
+      throw failure;
+    }
+  }
+
+  private Optional<LockHandle> acquire(LeasedLock lock, Signals signals) {
+    try {
+      // A timed wait takes a slow cluster for a lock that is taken, so it must not be the only try.
+      Optional<LockHandle> handle = lock.tryAcquire();
+      if (handle.isPresent() || isWaitOver()) {
+        return handle;
+      }
+    } catch (RaftException e) {
+      throwUnlessWaitGoesOn(e);
+    }
+    CompletableFuture<Optional<LockHandle>> granted = lock.tryAcquireAsync(waitLeft());
     Object unused = Waits.join(CompletableFuture.anyOf(granted, signals.firstExitCode));
     if (granted.cancel(false)) {
       return Optional.empty();
     }
-    handle = Waits.join(granted);
+    Optional<LockHandle> handle = Waits.join(granted);
     if (handle.isEmpty()) {
       unused = lock.getHolder(); // It throws if an outage has used up the time.
     }
     return handle;
   }
 
-  private int runHolding(LeasedLock lock, LockHandle handle, Signals signals)
+  /** Returns after a timely first renewal, or gives the lock up and returns null. */
+  private @Nullable Renewals confirm(LeasedLock lock, LockHandle handle, Signals signals) {
+    // Renewals never shorten a lease, so the minimum also holds if this process dies.
+    Duration first = minimum.compareTo(lease) > 0 ? minimum : lease;
+    boolean mustRelease = true;
+    try {
+      for (int i = 0; i < FIRST_RENEWALS && mustRelease && !signals.firstExitCode.isDone(); i++) {
+        try {
+          Renewals renewals = Renewals.begin(lock, handle, lease, first);
+          String doubt = renewals.doubt();
+          mustRelease = doubt != null && !renewals.isRevoked();
+          if (doubt == null) {
+            return renewals;
+          } else if (isWaitOver()) {
+            throw new IllegalStateException("the program was not started, because " + doubt);
+          }
+        } catch (RaftException e) {
+          throwUnlessWaitGoesOn(e);
+        }
+      }
+      return null;
+    } finally {
+      if (mustRelease) {
+        release(handle, Duration.ZERO);
+      }
+    }
+  }
+
+  private int runHolding(LockHandle handle, Renewals renewals, Signals signals)
       throws InterruptedException {
     long heldUntil = System.nanoTime();
     try {
-      // Renewals never shorten a lease, so the minimum also holds if this process dies.
-      Renewals renewals =
-          Renewals.begin(lock, handle, lease, minimum.compareTo(lease) > 0 ? minimum : lease);
       if (signals.firstExitCode.isDone()) {
         return Waits.join(signals.firstExitCode);
       }

@@ -11,11 +11,13 @@ import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A program and its descendants. The tree remembers them before each signal, because the children
- * of a process that has ended cannot be found.
+ * of a process that has ended are no descendants any more. On Linux, it finds such orphans by a
+ * variable that they have inherited.
  */
 final class ProcessTree implements AutoCloseable {
   /**
@@ -31,20 +33,26 @@ final class ProcessTree implements AutoCloseable {
       """;
 
   private final Process program;
+  private final String marker;
   private @Nullable Process sender;
+  private boolean isStopping;
 
   /** Parents come first, so that a shell gets its signal before it can start the next command. */
   private final Set<ProcessHandle> known = new LinkedHashSet<>();
 
-  private ProcessTree(Process program) {
+  private ProcessTree(Process program, String marker) {
     this.program = program;
+    this.marker = marker;
     known.add(program.toHandle());
   }
 
   static ProcessTree start(List<String> command, long fence) throws IOException {
     ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
     builder.environment().put("QUORATE_FENCING_TOKEN", Long.toString(fence));
-    return new ProcessTree(builder.start());
+    // The name is what is unique, so that a nested run adds its marker and keeps this one.
+    String marker = "QUORATE_RUN_" + UUID.randomUUID().toString().replace("-", "");
+    builder.environment().put(marker, "1");
+    return new ProcessTree(builder.start(), marker);
   }
 
   boolean isRunning() {
@@ -67,7 +75,20 @@ final class ProcessTree implements AutoCloseable {
         }
       }
     }
+    if (isStopping) {
+      ProcessHandle.allProcesses().filter(this::hasMarker).forEach(known::add);
+    }
     return !known.isEmpty();
+  }
+
+  private boolean hasMarker(ProcessHandle process) {
+    try {
+      String all = Files.readString(Path.of("/proc/" + process.pid() + "/environ"), ISO_8859_1);
+      // A handle knows its start time, so the second check fails if the id has been reused.
+      return ("\0" + all).contains("\0" + marker + "=1\0") && process.isAlive();
+    } catch (IOException goneOrForeign) {
+      return false;
+    }
   }
 
   /** Java counts a zombie as alive, and in a container without init, nobody ever collects it. */
@@ -105,12 +126,14 @@ final class ProcessTree implements AutoCloseable {
   }
 
   void terminateAll() {
+    isStopping = true;
     remember();
     known.forEach(ProcessHandle::destroy);
   }
 
   /** Returns whether there was a process to kill. */
   boolean killAll() {
+    isStopping = true;
     remember();
     known.forEach(ProcessHandle::destroyForcibly);
     return !known.isEmpty();

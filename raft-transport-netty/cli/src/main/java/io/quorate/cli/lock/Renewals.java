@@ -38,11 +38,11 @@ final class Renewals {
   static Renewals begin(LeasedLock lock, LockHandle handle, Duration lease, Duration first) {
     Renewals renewals = new Renewals(lock, handle.getFence(), lease);
     renewals.isRevoked = !lock.withLease(first).renew(handle.getFence());
-    String doubt = renewals.doubt();
-    if (doubt != null) {
-      throw new IllegalStateException("the program was not started, because " + doubt);
-    }
     return renewals;
+  }
+
+  boolean isRevoked() {
+    return isRevoked;
   }
 
   /** Does not wait for the previous renewal, which may be stuck at a server that has failed. */
