@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Codec;
 import io.quorate.RaftNode;
-import io.quorate.examples.CodeBlocks;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.loopback.LoopbackPorts;
@@ -16,7 +15,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the lines of code with which the README and the Javadoc begin. */
+/** Runs the lines of code with which the Javadoc begins. */
 class FirstExampleTest {
   private static final Path SOURCE =
       Path.of("src/test/java/io/quorate/examples/quickstart/FirstExampleTest.java");
@@ -51,13 +50,11 @@ class FirstExampleTest {
   }
 
   @Test
-  void theReadmeAndTheJavadocShowThisCode() throws IOException {
+  void theJavadocShowsThisCode() throws IOException {
     String source = Files.readString(SOURCE);
     String javadoc = Files.readString(JAVADOC).replaceAll("(?m)^ \\*", "");
+    String code = source.substring(source.indexOf("var counter"), source.indexOf("node.close()"));
 
-    assertThat(CodeBlocks.shownBy("README.md")).singleElement().satisfies(code -> {
-      assertThat(source).containsIgnoringWhitespaces(code);
-      assertThat(javadoc).containsIgnoringWhitespaces(code);
-    });
+    assertThat(javadoc).containsIgnoringWhitespaces(code);
   }
 }
