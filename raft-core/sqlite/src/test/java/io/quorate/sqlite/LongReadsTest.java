@@ -96,7 +96,8 @@ class LongReadsTest extends WithDatabase {
     Statement query = sql.createStatement();
     query.setQueryTimeout(timeout);
     var rows = query.executeQuery(ENDLESS + condition);
-    return rows.next() && rows.next();
+    rows.next();
+    return rows.next();
   }
 
   @Test
