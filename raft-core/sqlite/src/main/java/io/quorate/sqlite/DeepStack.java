@@ -78,7 +78,7 @@ final class DeepStack implements AutoCloseable {
   /** Runs a call that may compile a statement. */
   @Nullable
   Object run(SqlStatement sql, Call call) throws SQLException {
-    if (sql.isAt(0, "CREATE") || sql.isAt(0, "ALTER")) {
+    if ((sql.isAt(0, "CREATE") || sql.isAt(0, "ALTER")) && sql.levels() <= MAX_LEVELS) {
       stored.note(sql);
     }
     return run(SchemaNesting.isSelfContained(sql) ? Reach.of(sql) : schema().of(sql), call);
@@ -110,7 +110,7 @@ final class DeepStack implements AutoCloseable {
           "the limit is " + MAX_LEVELS + ". Use shorter chains of views and subqueries");
     }
     hasCachedLongChain |= reach.views() > 0 && schema().mayHaveLongChain();
-    long levels = Math.max(reach.levels(), stored.levelsOfCommands());
+    long levels = Math.max(reach.levels(), stored.bytesOfCommands() / BYTES_OF_LEVEL);
     // Within a function that SQLite has called, another thread would wait for the connection.
     return levels <= USUAL_LEVELS || Thread.holdsLock(db.getDatabase())
         ? call.run()

@@ -23,7 +23,7 @@ final class PinnedCapture implements StateMachine.Capture {
     this.stack = stack;
     pinned = Sqlite.openReadOnly(file);
     try {
-      stack.runOnAnyThread(() -> Sqlite.beginRead(pinned));
+      stack.beginRead(pinned);
     } catch (SQLException e) {
       Sqlite.closeAfter(e, pinned);
       throw e;

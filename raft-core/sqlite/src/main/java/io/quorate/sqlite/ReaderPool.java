@@ -115,7 +115,7 @@ final class ReaderPool {
         throws SQLException {
       try {
         current = read;
-        stack.runOnAnyThread(() -> Sqlite.beginRead(db));
+        stack.beginRead(db);
         var statements =
             new StatementCache(db, SqlRules.READ, DeepStack.ofReads(db, this::nesting));
         T answer;

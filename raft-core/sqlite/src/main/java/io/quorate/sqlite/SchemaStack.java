@@ -3,6 +3,7 @@ package io.quorate.sqlite;
 
 import io.quorate.sqlite.ErrorLatch.Step;
 import io.quorate.sqlite.GuardedConnection.Call;
+import java.sql.Connection;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
@@ -26,9 +27,16 @@ final class SchemaStack {
     levels = Math.max(levels, definition.levels());
   }
 
-  /** Returns the levels for which each statement of a command needs room, which is usually 0. */
-  long levelsOfCommands() {
-    return levels > LEVELS_OF_COMMANDS ? levels : 0;
+  /** Returns the further stack that each statement of a command needs, which is usually 0. */
+  long bytesOfCommands() {
+    return levels > LEVELS_OF_COMMANDS ? levels * BYTES_OF_LEVEL : 0;
+  }
+
+  /** Begins a read transaction. The pragma fixes the schema that it sees, but does not load it. */
+  void beginRead(Connection db) throws SQLException {
+    db.setAutoCommit(false);
+    Sqlite.execute(db, "PRAGMA schema_version");
+    runOnAnyThread(() -> Sqlite.beginRead(db));
   }
 
   void runOnAnyThread(Step task) throws SQLException {

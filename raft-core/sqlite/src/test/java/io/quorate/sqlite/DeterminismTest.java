@@ -223,6 +223,21 @@ class DeterminismTest extends WithDatabase {
   }
 
   @Test
+  void aDefinitionThatIsRefusedForItsDepthLeavesLaterCommandsAlone() {
+    assertRefused("CREATE VIEW v AS VALUES (1)" + ",(1)".repeat(400_000));
+    var before = Thread.getAllStackTraces().keySet();
+    assertThat(db.call(sql -> {
+          var statement = sql.createStatement();
+          statement.execute("SELECT 1");
+          return Thread.getAllStackTraces().keySet().stream()
+              .filter(thread -> !before.contains(thread))
+              .map(Thread::getName)
+              .toList();
+        }))
+        .doesNotContain("quorate-sqlite-deep");
+  }
+
+  @Test
   void undoneStatisticsChooseNoPlan() throws Exception {
     db.run(
         "CREATE TABLE t (a, b, n)",

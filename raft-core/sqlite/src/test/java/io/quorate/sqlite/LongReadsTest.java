@@ -49,7 +49,7 @@ class LongReadsTest extends WithDatabase {
     var isOver = new AtomicBoolean();
     List<Future<?>> readers = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
-      long millis = 150 + 35 * i;
+      long millis = 150 + 35L * i;
       readers.add(threads.submit(() -> {
         while (!isOver.get()) {
           db.read(sql -> {
