@@ -12,6 +12,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +38,8 @@ final class ProcessTree implements AutoCloseable {
   private final String marker;
   private @Nullable Process sender;
   private boolean isStopping;
+  private @Nullable CompletableFuture<List<ProcessHandle>> search;
+  private long searchedAt;
 
   /** Parents come first, so that a shell gets its signal before it can start the next command. */
   private final Set<ProcessHandle> known = new LinkedHashSet<>();
@@ -75,10 +79,26 @@ final class ProcessTree implements AutoCloseable {
         }
       }
     }
-    if (isStopping) {
-      ProcessHandle.allProcesses().filter(this::hasMarker).forEach(known::add);
+    return (isStopping && searchOrphans()) || !known.isEmpty();
+  }
+
+  /**
+   * Notes the processes with the marker, and returns whether that search is still worth a wait. It
+   * has its own thread, because a stranger that hangs in the kernel must not delay a signal.
+   */
+  private boolean searchOrphans() {
+    if (search == null) {
+      searchedAt = System.nanoTime();
+      search = CompletableFuture.supplyAsync(
+          () -> ProcessHandle.allProcesses().filter(this::hasMarker).toList());
     }
-    return !known.isEmpty();
+    search.copy().completeOnTimeout(List.of(), 100, TimeUnit.MILLISECONDS).join();
+    if (!search.isDone()) {
+      return System.nanoTime() - searchedAt < TimeUnit.SECONDS.toNanos(10);
+    }
+    known.addAll(search.join());
+    search = null;
+    return false;
   }
 
   private boolean hasMarker(ProcessHandle process) {
@@ -131,12 +151,12 @@ final class ProcessTree implements AutoCloseable {
     known.forEach(ProcessHandle::destroy);
   }
 
-  /** Returns whether there was a process to kill. */
+  /** Returns whether there was a process to kill, or may still be one. */
   boolean killAll() {
     isStopping = true;
-    remember();
+    boolean isAnyLeft = remember();
     known.forEach(ProcessHandle::destroyForcibly);
-    return !known.isEmpty();
+    return isAnyLeft;
   }
 
   /** Kills a program whose supervisor has failed, because its lock is released next. */
