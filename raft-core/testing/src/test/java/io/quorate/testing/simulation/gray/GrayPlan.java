@@ -107,7 +107,8 @@ record GrayPlan(
    */
   private GrayPlan withSlowlyFillingLink(SplittableRandom random) {
     Load steady = new Load(load.routing, 5, 0, between(random, 40_000, 60_000), 1);
-    long bytesPerSecond = steady.perSecond * steady.commandBytes * between(random, 78, 90) / 100L;
+    long bytesPerSecond =
+        (long) steady.perSecond * steady.commandBytes * between(random, 78, 90) / 100;
     GrayFault thin = new GrayFault(fault.kind(), bytesPerSecond, fault.target(), fault.direction());
     Calls impatient = new Calls(Duration.ofMillis(between(random, 1_000, 2_000)), calls.isRemote);
     return new GrayPlan(seed, thin, shape, steady, impatient, seconds, episodes);
