@@ -92,7 +92,7 @@ public final class Quorate {
   public static int run(String... args) {
     // A key, a value or a program's argument must not be replaced by the content of a file.
     boolean takesData = isCommand(args, "map") || isCommand(args, "lock", "run");
-    return commandLine().setExpandAtFiles(!takesData).execute(args);
+    return commandLine(args).setExpandAtFiles(!takesData).execute(args);
   }
 
   private static boolean isCommand(String[] args, String... words) {
