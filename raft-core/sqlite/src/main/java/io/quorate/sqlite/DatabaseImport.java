@@ -79,6 +79,7 @@ record DatabaseImport(Path database, StateDirectory scratch) implements StateMac
         StateRow.create(copy);
       }
     }
+    SmallPages.convert(target.resolve(Sqlite.FILE));
   }
 
   private static void checkSchema(Connection db) throws SQLException {

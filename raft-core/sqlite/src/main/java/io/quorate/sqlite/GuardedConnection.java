@@ -354,7 +354,10 @@ final class GuardedConnection implements AutoCloseable {
     @Nullable
     Object call(Method method, Object[] arguments) throws SQLException {
       String name = method.getName();
-      isReusable &= (name.startsWith("set") && arguments.length > 1) || TRACELESS.contains(name);
+      if (arguments.length > 1 && name.startsWith("set")) {
+        return forward(method, arguments);
+      }
+      isReusable &= TRACELESS.contains(name);
       hasOwnCount |= name.equals("getMoreResults");
       if (name.equals("getMetaData")) { // The driver forgets the columns of a used statement.
         PreparedStatement unused = statements.prepare(prepared.sql());

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteErrorCode;
+import org.sqlite.SQLiteOpenMode;
 import org.sqlite.core.Codes;
 
 /** The module's own calls of the driver, which no guard checks. */
@@ -24,7 +25,9 @@ final class Sqlite {
   private Sqlite() {}
 
   static SQLiteConnection open(Path file) throws SQLException {
-    return open(file, new SQLiteConfig());
+    SQLiteConfig config = new SQLiteConfig();
+    config.setOpenMode(SQLiteOpenMode.NOMUTEX); // The driver locks the connection in each call.
+    return open(file, config);
   }
 
   private static SQLiteConnection open(Path file, SQLiteConfig config) throws SQLException {

@@ -25,6 +25,7 @@ import org.sqlite.SQLiteConnection;
  */
 final class WriteAheadLog {
   private static final SafeLogger LOG = SafeLogger.limited(SqliteStateMachine.class);
+  private static final long CHECKPOINT_BYTES = 32_768_000;
   private static final long USUAL_BYTES = 64 << 20;
   private static final int WAIT_FOR_READS_MILLIS = 100;
 
@@ -54,10 +55,12 @@ final class WriteAheadLog {
     if (!Sqlite.column(db, "PRAGMA journal_mode = WAL").contains("wal")) {
       throw new SQLException("this file system does not support SQLite's WAL mode");
     }
+    long pages =
+        CHECKPOINT_BYTES / Long.parseLong(Sqlite.column(db, "PRAGMA page_size").get(0));
     Sqlite.execute(
         db,
-        "PRAGMA synchronous = NORMAL; PRAGMA fullfsync = ON; PRAGMA wal_autocheckpoint = 8000;"
-            + " PRAGMA journal_size_limit = " + USUAL_BYTES);
+        "PRAGMA synchronous = NORMAL; PRAGMA fullfsync = ON; PRAGMA wal_autocheckpoint = " + pages
+            + "; PRAGMA journal_size_limit = " + USUAL_BYTES);
     Sqlite.execute(db, "SELECT 1 FROM sqlite_schema LIMIT 1"); // The first read creates the file.
     StorageDirectory.sync(requireNonNull(file.getParent()));
   }
