@@ -183,6 +183,15 @@ abstract class ForJsonStateMachine extends JsonStateMachine<String, Long, Long> 
   }
 }
 
+abstract class ForTypedStateMachine extends ExampleContext {
+  Path data;
+  Map<NodeId, String> seeds;
+
+  static class Ledger {
+    static TypedService<Ledger> SERVICE;
+  }
+}
+
 abstract class ForLogStorageContract {
   static class MyLogStorage {
     static native LogStorage open(Path directory) throws IOException;

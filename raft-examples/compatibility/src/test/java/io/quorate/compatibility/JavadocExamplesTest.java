@@ -77,9 +77,10 @@ class JavadocExamplesTest {
   private static String asClass(String name, String type, String example, String context) {
     String imports = context.substring(0, context.indexOf("/**"));
     String parent = context.contains("class For" + type + " ") ? "For" + type : "ExampleContext";
-    String body = MEMBERS.matcher(example).find()
-        ? example
-        : "void run() throws Exception {\n" + example + "\n}";
+    // A class with sealed types cannot be a local one.
+    String code = example.contains("sealed interface") ? "static " + example : example;
+    String body =
+        MEMBERS.matcher(code).find() ? code : "void run() throws Exception {\n" + code + "\n}";
     return imports + "abstract class " + name + " extends " + parent + " {\n" + body + "\n}\n";
   }
 
