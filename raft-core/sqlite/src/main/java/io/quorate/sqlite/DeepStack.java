@@ -3,6 +3,7 @@ package io.quorate.sqlite;
 
 import static java.util.Objects.requireNonNull;
 
+import io.quorate.concurrent.Waits;
 import io.quorate.sqlite.GuardedConnection.Call;
 import io.quorate.sqlite.SchemaNesting.Reach;
 import java.sql.SQLException;
@@ -120,7 +121,7 @@ final class DeepStack implements AutoCloseable {
   /** Runs a call on another thread. The wait ignores interrupts, as SQLite itself does. */
   static @Nullable Object await(Call call, Executor thread) throws SQLException {
     try {
-      return CompletableFuture.supplyAsync(() -> unchecked(call), thread).join();
+      return Waits.join(CompletableFuture.supplyAsync(() -> unchecked(call), thread));
     } catch (CompletionException e) {
       if (e.getCause() instanceof SQLException failure) {
         throw failure;

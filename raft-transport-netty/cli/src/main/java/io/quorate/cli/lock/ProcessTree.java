@@ -92,11 +92,10 @@ final class ProcessTree implements AutoCloseable {
       search = CompletableFuture.supplyAsync(
           () -> ProcessHandle.allProcesses().filter(this::hasMarker).toList());
     }
-    search.copy().completeOnTimeout(List.of(), 100, TimeUnit.MILLISECONDS).join();
-    if (!search.isDone()) {
+    if (!Waits.awaitUninterruptibly(search, TimeUnit.MILLISECONDS.toNanos(100))) {
       return System.nanoTime() - searchedAt < TimeUnit.SECONDS.toNanos(10);
     }
-    known.addAll(search.join());
+    known.addAll(Waits.join(search));
     search = null;
     return false;
   }
