@@ -76,7 +76,6 @@ final class CommandRunner implements AutoCloseable {
           + OLDEST_MINOR_VERSION + " or later is needed");
     }
     if (!Sqlite.exists(db, "sqlite_schema")) {
-      Sqlite.execute(db, SmallPages.SETTING);
       StateRow.create(db);
     } else if (!StateRow.existsIn(db)) {
       throw new SQLException(

@@ -13,12 +13,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Pages of half SQLite's default size, for new and imported databases. Each changed row puts a
- * whole page into the WAL, and those bytes limit the rate of commands.
+ * Pages of half SQLite's default size, for imported databases. Each changed row puts a whole page
+ * into the WAL, and those bytes limit the rate of commands.
+ *
+ * <p>An empty database keeps the default, because a command can read the numbers of pages in
+ * {@code sqlite_schema}, and must get the same ones as on a server of an earlier release.
  */
 final class SmallPages {
-  static final String SETTING = "PRAGMA page_size = 2048";
-
   private static final SafeLogger LOG = SafeLogger.of(SqliteStateMachine.class);
 
   private SmallPages() {}
@@ -40,7 +41,7 @@ final class SmallPages {
       if (!Sqlite.column(db, "PRAGMA page_size").contains("4096")) {
         return false;
       }
-      Sqlite.execute(db, SETTING);
+      Sqlite.execute(db, "PRAGMA page_size = 2048");
       try (PreparedStatement vacuum = db.prepareStatement("VACUUM INTO ?")) {
         vacuum.setString(1, small.toUri().toString());
         vacuum.executeUpdate();

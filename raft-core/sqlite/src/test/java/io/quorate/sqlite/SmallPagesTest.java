@@ -12,9 +12,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SmallPagesTest extends WithDatabase {
   @Test
-  void aNewDatabaseHasSmallPages() {
+  void anEmptyDatabaseKeepsTheDefault() {
     assertThat(db.<List<String>>read(sql -> Sqlite.column(sql, "PRAGMA page_size")))
-        .containsExactly("2048");
+        .containsExactly("4096");
   }
 
   @ParameterizedTest
