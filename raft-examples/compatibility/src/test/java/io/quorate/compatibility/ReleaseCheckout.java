@@ -3,6 +3,7 @@ package io.quorate.compatibility;
 
 import static java.util.Objects.requireNonNull;
 
+import io.quorate.json.JsonCodec;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -72,6 +73,9 @@ final class ReleaseCheckout {
           || !artifact.matches("slf4j-simple|spring-boot-health")) {
         entries.add(entry); // The starter's build also hides these two from its tests on Boot 3.
       }
+    }
+    if (module.equals(ApiTest.STARTER)) { // A user's build adds the new transitive jars.
+      entries.add(placeOf(JsonCodec.class));
     }
     return new Jars("today", entries);
   }

@@ -99,7 +99,12 @@ public final class Quorate {
     return Arrays.equals(Arrays.copyOf(args, words.length), words);
   }
 
-  /** Returns a parser for these arguments, or for any arguments if there are none. */
+  /** Returns a parser for any arguments. */
+  static CommandLine commandLine() {
+    return commandLine(new String[0]);
+  }
+
+  /** Returns a parser for these arguments. */
   static CommandLine commandLine(String... args) {
     List<Class<?>> optional =
         hasStructures() ? List.of(MapCommand.class, ServerCommand.class) : List.of();
