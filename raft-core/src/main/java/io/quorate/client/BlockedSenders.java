@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * The commands of a client that have an <em>obstacle</em> of their own, and those behind them. A
  * command that lacks room holds back its thread. One whose key is not switched on holds back all
- * later commands: those without a key for their {@link KeyPatience}. They all wait here, outside
+ * later commands: those without a key for their {@link KeyWaitTimeout}. They all wait here, outside
  * the {@link CommandChain} and without numbers, so that others can pass them. The command with the
  * obstacle returns to the end of the chain for each retry.
  *
@@ -27,7 +27,7 @@ final class BlockedSenders<C extends ClientSession.Call> {
 
   private final CommandChain<C> chain;
   private final LoadShedding shedding;
-  private final KeyPatience patience = new KeyPatience();
+  private final KeyWaitTimeout keyWait = new KeyWaitTimeout();
 
   /** The commands by their arrival. */
   private final NavigableMap<Long, C> line = new TreeMap<>();
@@ -43,8 +43,8 @@ final class BlockedSenders<C extends ClientSession.Call> {
   private boolean needsScan;
 
   /**
-   * Time of the last answer that the keys are off. The patience runs only until then, because a
-   * server of preview 6 or earlier that has just restarted gives that answer too.
+   * Time of the last answer that the keys are off. The wait for keys counts only until then,
+   * because a server of preview 6 or earlier that has just restarted gives that answer too.
    */
   private long keysOffAt;
 
@@ -59,31 +59,31 @@ final class BlockedSenders<C extends ClientSession.Call> {
   /** Keeps a new command if it may have to wait, and returns whether it has done so. */
   boolean keeps(C call) {
     RetriedCommand command = call.command();
-    boolean isBehindKey = lacksKeys && (command.hasKey() || !patience.isOver(keysOffAt));
+    boolean isBehindKey = lacksKeys && (command.hasKey() || !keyWait.isOver(keysOffAt));
     if (line.isEmpty() || !(hasChanged || isBehindKey || lackingRoom.contains(command.sender))) {
       return false;
     }
     line.put(command.arrival, call);
     if (lacksKeys
-        && (isImpatient(call, command.madeAt) || cannotAwaitRetry(call, command.madeAt))) {
+        && (hasWaitedEnough(call, command.madeAt) || cannotAwaitRetry(call, command.madeAt))) {
       onTimePassed();
     }
     return true;
   }
 
-  private boolean isImpatient(C call, long now) {
+  private boolean hasWaitedEnough(C call, long now) {
     // Without the lower limit, a few old answers would let each command pass near its deadline.
     long rest = Math.max(call.deadline() - now, LoadShedding.timeoutOf(call) / 3);
     long offUntil = keysOffAt + Math.min(now - keysOffAt, TRUST_NANOS);
     return !call.command().hasKey()
-        && (patience.isOver(keysOffAt) || patience.hasLasted(rest, offUntil));
+        && (keyWait.isOver(keysOffAt) || keyWait.hasLasted(rest, offUntil));
   }
 
   /**
    * Returns whether the keys were off a moment ago, and a command lacks the time for one more
    * answer about them and then for its own result. It must pass before the retry leaves, because
    * nothing passes a retry in flight. Half a latency is the margin. With a timeout of more than
-   * five latencies, the patience ends early enough.
+   * five latencies, the wait for keys ends early enough.
    */
   private boolean cannotAwaitRetry(C call, long now) {
     return !call.command().hasKey()
@@ -94,19 +94,19 @@ final class BlockedSenders<C extends ClientSession.Call> {
 
   void onKeysOff(RetriedCommand command, long now) {
     // The wait of a retry behind other threads is no sign that the keys were on meanwhile.
-    boolean isRepeated = command.lackedKeys && now - command.sentAt <= KeyPatience.NANOS;
-    if (!isRepeated && now - keysOffAt > KeyPatience.NANOS) {
-      patience.reset();
+    boolean isRepeated = command.lackedKeys && now - command.sentAt <= KeyWaitTimeout.NANOS;
+    if (!isRepeated && now - keysOffAt > KeyWaitTimeout.NANOS) {
+      keyWait.reset();
     }
     keysOffAt = now;
     latency = Math.max(now - command.sentAt, shedding.latency());
-    patience.begin(now);
+    keyWait.begin(now);
     chain.onKeysOff();
     onTimePassed();
   }
 
   void onKeysOn() {
-    patience.reset();
+    keyWait.reset();
     chain.onKeysOn();
   }
 
@@ -126,7 +126,7 @@ final class BlockedSenders<C extends ClientSession.Call> {
     for (C call = chain.after(oldest); call != null; call = chain.after(call)) {
       RetriedCommand command = call.command();
       if (first.obstacle == FailureReason.KEYS_OFF
-          ? command.hasKey() || !patience.isOver(keysOffAt)
+          ? command.hasKey() || !keyWait.isOver(keysOffAt)
           : command.sender.equals(first.sender)) {
         if (command.retries.isUnderWay() || command.isPausing || command.retries.isUnknown()) {
           return List.of();
@@ -150,7 +150,7 @@ final class BlockedSenders<C extends ClientSession.Call> {
 
   void remove(C call) {
     RetriedCommand command = call.command();
-    command.lackedKeys = command.hasKey() && patience.hasBegun();
+    command.lackedKeys = command.hasKey() && keyWait.hasBegun();
     boolean wasInLine = !line.isEmpty() && line.remove(command.arrival) != null;
     hasChanged |= wasInLine && (command.isProbe || command.obstacle != null);
   }
@@ -171,7 +171,8 @@ final class BlockedSenders<C extends ClientSession.Call> {
     needsScan = false;
     lacksKeys = false;
     lackingRoom.clear();
-    KeyPatience.Scan scan = scansAll && patience.hasBegun() ? scan(now) : new KeyPatience.Scan();
+    KeyWaitTimeout.Scan scan =
+        scansAll && keyWait.hasBegun() ? scan(now) : new KeyWaitTimeout.Scan();
     List<C> free = new ArrayList<>();
     List<C> probes = new ArrayList<>();
     for (Iterator<C> all = line.values().iterator(); all.hasNext() && (scansAll || !lacksKeys); ) {
@@ -183,7 +184,7 @@ final class BlockedSenders<C extends ClientSession.Call> {
       } else if (command.obstacle == FailureReason.NO_ROOM_FOR_SIZE) {
         lackingRoom.add(command.sender);
       } else if (command.hasKey()
-          && (isHeld || command.isProbe || command.obstacle != null || patience.hasBegun())) {
+          && (isHeld || command.isProbe || command.obstacle != null || keyWait.hasBegun())) {
         lacksKeys = true;
         scan.onKey(command.sender);
       } else if (!isHeld) {
@@ -201,9 +202,12 @@ final class BlockedSenders<C extends ClientSession.Call> {
     return free;
   }
 
-  /** Finds the impatient commands, and the earlier ones whose timeouts are about as short. */
-  private KeyPatience.Scan scan(long now) {
-    KeyPatience.Scan scan = new KeyPatience.Scan();
+  /**
+   * Finds the commands that have waited enough, and the earlier ones whose timeouts are about as
+   * short.
+   */
+  private KeyWaitTimeout.Scan scan(long now) {
+    KeyWaitTimeout.Scan scan = new KeyWaitTimeout.Scan();
     // One answer is enough for cannotAwaitRetry, so a thread does not pass its own key for that.
     Set<Thread> withKeys = new HashSet<>();
     for (C call : line.values()) {
@@ -214,12 +218,12 @@ final class BlockedSenders<C extends ClientSession.Call> {
     long longest = 0;
     for (C call : line.descendingMap().values()) {
       long timeout = Math.max(1, LoadShedding.timeoutOf(call));
-      if (isImpatient(call, now)
+      if (hasWaitedEnough(call, now)
           || (cannotAwaitRetry(call, now) && !withKeys.contains(call.command().sender))) {
         longest = Math.max(longest, timeout);
       }
       if (!call.command().hasKey() && LoadShedding.isAtMost(timeout, longest)) {
-        scan.onImpatient(call.command().sender, call.command().arrival);
+        scan.onWaitOver(call.command().sender, call.command().arrival);
       }
     }
     return scan;

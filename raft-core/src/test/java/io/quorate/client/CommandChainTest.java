@@ -475,10 +475,10 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
 
     server = "a";
     add("shed", 2_000);
-    add("patient", 60_000);
+    add("long timeout", 60_000);
     pass(1_000);
     end(late);
-    expect("patient");
+    expect("long timeout");
 
     List.of("x", "y", "z").forEach(this::add); // The latency is too old to judge new commands.
     expect("x-1", "y-1", "z-1");

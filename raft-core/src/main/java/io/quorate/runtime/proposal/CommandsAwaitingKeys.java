@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.proposal;
 
-import io.quorate.client.KeyPatience;
+import io.quorate.client.KeyWaitTimeout;
 import io.quorate.core.RaftCore;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,11 +9,11 @@ import java.util.function.Consumer;
 
 /**
  * The commands of this server's callers that wait until the idempotency keys are on, and the later
- * commands, which wait behind them for their {@link KeyPatience}. None of them has a place in the
- * {@link OrderedCommandQueue} yet.
+ * commands, which wait behind them for their {@link KeyWaitTimeout}. None of them has a place in
+ * the {@link OrderedCommandQueue} yet.
  */
 final class CommandsAwaitingKeys<C, R> {
-  private final KeyPatience patience = new KeyPatience();
+  private final KeyWaitTimeout keyWait = new KeyWaitTimeout();
 
   /** The commands in the order of their arrival. */
   private List<PendingProposal<C, R>> waiting = new ArrayList<>();
@@ -30,7 +30,7 @@ final class CommandsAwaitingKeys<C, R> {
   /** Keeps a new command if it must wait, and returns whether it has done so. */
   boolean keeps(PendingProposal<C, R> command, long now) {
     boolean mustWait = command.lacksKeys()
-        || (!isEmpty() && (hasPlain || command.hasKey() || !patience.isOver(now) || areKeysOn()));
+        || (!isEmpty() && (hasPlain || command.hasKey() || !keyWait.isOver(now) || areKeysOn()));
     if (mustWait) {
       add(command);
     }
@@ -58,14 +58,14 @@ final class CommandsAwaitingKeys<C, R> {
     checkAt = now + OrderedCommandQueue.SHORT_PAUSE;
     // The time counts from when the state reaches the present term, as a replay may bring the keys.
     if (core.leader() != null && core.termAt(core.lastApplied()) == core.term()) {
-      patience.begin(now);
+      keyWait.begin(now);
     }
     List<PendingProposal<C, R>> all = takeAll();
-    KeyPatience.Scan scan = new KeyPatience.Scan();
+    KeyWaitTimeout.Scan scan = new KeyWaitTimeout.Scan();
     for (int i = 0; i < all.size(); i++) {
       long rest = all.get(i).deadline - now;
-      if (!all.get(i).hasKey() && (patience.isOver(now) || patience.hasLasted(rest, now))) {
-        scan.onImpatient(all.get(i).thread, i);
+      if (!all.get(i).hasKey() && (keyWait.isOver(now) || keyWait.hasLasted(rest, now))) {
+        scan.onWaitOver(all.get(i).thread, i);
       }
     }
     for (int i = 0; i < all.size(); i++) {

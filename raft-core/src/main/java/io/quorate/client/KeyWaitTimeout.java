@@ -11,24 +11,24 @@ import java.util.concurrent.TimeUnit;
  * The time for which a command without a key waits behind commands with keys, while the idempotency
  * keys are off. Nodes and clients follow the same rule.
  */
-public final class KeyPatience {
+public final class KeyWaitTimeout {
   /** Time in which a healthy cluster switches the keys on. */
   static final long NANOS = TimeUnit.SECONDS.toNanos(3);
 
   /**
-   * One pass over the waiting commands, in their order. A command whose patience is over takes the
+   * One pass over the waiting commands, in their order. A command whose wait is over takes the
    * earlier ones without keys along, so that these keep their order. But it takes none of another
    * thread past a key of that thread, whose order must not depend on the timeouts of others.
    */
   public static final class Scan {
-    private final Map<Thread, Long> lastImpatientOf = new HashMap<>();
+    private final Map<Thread, Long> lastWaitOverOf = new HashMap<>();
     private final Set<Thread> withKeys = new HashSet<>();
-    private long lastImpatient = -1;
+    private long lastWaitOver = -1;
 
-    /** Notes a command whose patience is over. All of them come before the other calls. */
-    public void onImpatient(Thread thread, long position) {
-      lastImpatient = Math.max(lastImpatient, position);
-      lastImpatientOf.merge(thread, position, Math::max);
+    /** Notes a command whose wait is over. All of them come before the other calls. */
+    public void onWaitOver(Thread thread, long position) {
+      lastWaitOver = Math.max(lastWaitOver, position);
+      lastWaitOverOf.merge(thread, position, Math::max);
     }
 
     /** Notes that the next command has a key, and stays. */
@@ -39,8 +39,8 @@ public final class KeyPatience {
     /** Returns whether the next command, which has no key, must stay. */
     public boolean holds(Thread thread, long position) {
       return withKeys.contains(thread)
-          ? position > lastImpatientOf.getOrDefault(thread, -1L)
-          : position > lastImpatient && !withKeys.isEmpty();
+          ? position > lastWaitOverOf.getOrDefault(thread, -1L)
+          : position > lastWaitOver && !withKeys.isEmpty();
     }
   }
 
