@@ -175,11 +175,11 @@ final class ChildJvm implements AutoCloseable {
   }
 
   /** Sends a request, and waits for its answer as long as the release makes progress. */
-  <T> T call(Request request, Slot slot, Duration patience, Writer arguments, Reader<T> answer)
+  <T> T call(Request request, Slot slot, Duration stallTimeout, Writer arguments, Reader<T> answer)
       throws IOException {
     String failure;
-    boolean isStart = request == Request.START && patience.compareTo(START_TIME) < 0;
-    limit = isStart ? START_TIME : patience;
+    boolean isStart = request == Request.START && stallTimeout.compareTo(START_TIME) < 0;
+    limit = isStart ? START_TIME : stallTimeout;
     try {
       out.writeUTF(request.name());
       out.writeUTF(slot.name());

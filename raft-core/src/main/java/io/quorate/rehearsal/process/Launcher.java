@@ -14,7 +14,7 @@ public final class Launcher implements AutoCloseable {
   private final LaunchOptions old;
   private final LaunchOptions next;
   private final String cluster;
-  private final Duration patience;
+  private final Duration stallTimeout;
   private final Workspace workspace;
   private final List<RunningRelease> started = new ArrayList<>();
 
@@ -22,12 +22,12 @@ public final class Launcher implements AutoCloseable {
       LaunchOptions old,
       LaunchOptions next,
       String cluster,
-      Duration patience,
+      Duration stallTimeout,
       Workspace workspace) {
     this.old = old;
     this.next = next;
     this.cluster = cluster;
-    this.patience = patience;
+    this.stallTimeout = stallTimeout;
     this.workspace = workspace;
   }
 
@@ -52,7 +52,7 @@ public final class Launcher implements AutoCloseable {
   private RunningRelease start(String name, LaunchOptions launch) throws IOException {
     int hashes = 1 + started.size() * MORE_HASHES;
     RunningRelease release =
-        RunningRelease.start(name, launch, hashes, cluster, patience, workspace);
+        RunningRelease.start(name, launch, hashes, cluster, stallTimeout, workspace);
     started.add(release);
     return release;
   }

@@ -32,18 +32,18 @@ public final class RunningRelease implements AutoCloseable {
   public record Read(Recoded.Reading reading, String detail) {}
 
   private final String name;
-  private final Duration patience;
+  private final Duration stallTimeout;
   private final int version;
   private final boolean hasResultCodec;
   private ChildJvm jvm;
   private int batchSize;
 
   private RunningRelease(
-      String name, ChildJvm jvm, Duration patience, int version, boolean hasResultCodec) {
+      String name, ChildJvm jvm, Duration stallTimeout, int version, boolean hasResultCodec) {
     this.hasResultCodec = hasResultCodec;
     this.name = name;
     this.jvm = jvm;
-    this.patience = patience;
+    this.stallTimeout = stallTimeout;
     this.version = version;
   }
 
@@ -58,7 +58,7 @@ public final class RunningRelease implements AutoCloseable {
       LaunchOptions launch,
       int hashes,
       String cluster,
-      Duration patience,
+      Duration stallTimeout,
       Workspace workspace)
       throws IOException {
     ChildJvm jvm = null;
@@ -71,9 +71,9 @@ public final class RunningRelease implements AutoCloseable {
           out.writeUTF(each);
         }
       };
-      int version = jvm.call(Request.START, Slot.MAIN, patience, arguments, in -> in.readInt());
+      int version = jvm.call(Request.START, Slot.MAIN, stallTimeout, arguments, in -> in.readInt());
       return new RunningRelease(
-          name, jvm, patience, version, !launch.resultCodec().isEmpty());
+          name, jvm, stallTimeout, version, !launch.resultCodec().isEmpty());
     } catch (IOException | IllegalArgumentException e) {
       if (jvm != null) {
         jvm.close();
@@ -109,7 +109,7 @@ public final class RunningRelease implements AutoCloseable {
 
   /** Puts an empty state machine into the slot. */
   public void open(Slot slot) throws IOException {
-    jvm.call(Request.OPEN, slot, patience, out -> {}, in -> true);
+    jvm.call(Request.OPEN, slot, stallTimeout, out -> {}, in -> true);
   }
 
   /** Puts a restored state machine into the slot. Returns why that has failed, or null. */
@@ -119,7 +119,7 @@ public final class RunningRelease implements AutoCloseable {
       out.writeLong(state.offset());
       state.place().writeTo(out);
     };
-    String failure = jvm.call(Request.RESTORE, slot, patience, arguments, in -> in.readUTF());
+    String failure = jvm.call(Request.RESTORE, slot, stallTimeout, arguments, in -> in.readUTF());
     return failure.isEmpty() ? null : Printable.of(failure);
   }
 
@@ -129,13 +129,13 @@ public final class RunningRelease implements AutoCloseable {
       out.writeUTF(file.toString());
       place.writeTo(out);
     };
-    return jvm.call(Request.SNAPSHOT, slot, patience, arguments, in -> in.readBoolean())
+    return jvm.call(Request.SNAPSHOT, slot, stallTimeout, arguments, in -> in.readBoolean())
         ? new StateFile(file, 0, place)
         : null;
   }
 
   public long digest(Slot slot) throws IOException {
-    return jvm.call(Request.DIGEST, slot, patience, out -> {}, in -> in.readLong());
+    return jvm.call(Request.DIGEST, slot, stallTimeout, out -> {}, in -> in.readLong());
   }
 
   /** Sends the next batch, and says after which of its commands a digest is taken. */
@@ -148,14 +148,14 @@ public final class RunningRelease implements AutoCloseable {
         out.writeBoolean(digests[i]);
       }
     };
-    jvm.call(Request.LOAD, Slot.MAIN, patience, arguments, in -> true);
+    jvm.call(Request.LOAD, Slot.MAIN, stallTimeout, arguments, in -> true);
   }
 
   public Outcomes apply(Slot slot) throws IOException {
     return jvm.call(
         Request.APPLY,
         slot,
-        patience,
+        stallTimeout,
         out -> {},
         in -> new Outcomes(list(in, batchSize, Outcome::read), in.readLong()));
   }
@@ -165,7 +165,7 @@ public final class RunningRelease implements AutoCloseable {
     return jvm.call(
         Request.RECODE,
         Slot.MAIN,
-        patience,
+        stallTimeout,
         out -> {},
         in -> list(in, in.readInt(), Recoded::read));
   }
@@ -181,7 +181,7 @@ public final class RunningRelease implements AutoCloseable {
     ChildJvm.Reader<Read> one =
         in -> new Read(Recoded.Reading.valueOf(in.readUTF()), Printable.of(in.readUTF()));
     return jvm.call(
-        Request.READ, Slot.MAIN, patience, arguments, in -> list(in, commands.size(), one));
+        Request.READ, Slot.MAIN, stallTimeout, arguments, in -> list(in, commands.size(), one));
   }
 
   /** Returns the variants of the commands, or none unless the starter has chosen the codec. */
@@ -189,7 +189,7 @@ public final class RunningRelease implements AutoCloseable {
     return jvm.call(
         Request.VARIANTS,
         Slot.MAIN,
-        patience,
+        stallTimeout,
         out -> {},
         in -> list(in, in.readInt(), Variant::read));
   }
@@ -208,13 +208,13 @@ public final class RunningRelease implements AutoCloseable {
     return jvm.call(
         Request.DESCRIBE,
         slot,
-        patience,
+        stallTimeout,
         out -> out.writeInt(position),
         in -> new Description(in.readUTF(), new String(in.readNBytes(in.readInt()), UTF_8)));
   }
 
   public void discard(Slot slot) throws IOException {
-    jvm.call(Request.CLOSE, slot, patience, out -> {}, in -> true);
+    jvm.call(Request.CLOSE, slot, stallTimeout, out -> {}, in -> true);
   }
 
   @Override
