@@ -184,10 +184,10 @@ class TypedServiceTest {
           hasty.call(new Finish()),
           hasty.callOnce("key", new Finish()),
           hasty.query(new Waiting()));
-      var patient = jobs.call(new Finish());
+      var withLongTimeout = jobs.call(new Finish());
       cluster.advance(Duration.ofMillis(200));
       assertThat(calls).allMatch(call -> call.isCompletedExceptionally());
-      assertThat(patient).isNotDone();
+      assertThat(withLongTimeout).isNotDone();
     });
   }
 
