@@ -39,7 +39,7 @@ class PrometheusTest {
   private static final Path RULES = DOCS.resolve("prometheus-alerts.yml");
   private static final String HEALTHY = "healthy";
 
-  private static final RaftConfig IMPATIENT = RaftConfig.builder()
+  private static final RaftConfig SHORT_TIMEOUTS = RaftConfig.builder()
       .electionTimeout(Duration.ofMillis(500))
       .maxApplyStall(Duration.ofSeconds(1))
       .build();
@@ -80,9 +80,9 @@ class PrometheusTest {
     ScrapedCluster healthy = start(HEALTHY, Steady.CONFIG);
     Steady.elect(healthy.nodes);
     for (String alert : FAULTS.keySet()) {
-      start(alert, IMPATIENT);
+      start(alert, SHORT_TIMEOUTS);
     }
-    ScrapedCluster oneDown = start("one-down", IMPATIENT);
+    ScrapedCluster oneDown = start("one-down", SHORT_TIMEOUTS);
     Map<String, List<String>> jobs = new TreeMap<>();
     clusters.forEach((job, cluster) -> jobs.put(job, cluster.targets()));
 
