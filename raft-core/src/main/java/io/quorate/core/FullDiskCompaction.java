@@ -70,7 +70,7 @@ final class FullDiskCompaction {
         snapshots.onCompact(state.snapshot.index());
       }
       // A leader that has compacted the last entry of this log cannot tell of its commit.
-      requestUpTo(isPatient() ? state.log.lastIndex() : state.commitIndex, false);
+      requestUpTo(hasRequestedRecently() ? state.log.lastIndex() : state.commitIndex, false);
     }
     if (state.role instanceof Leader leader) {
       for (Progress follower : leader.followers) {
@@ -91,10 +91,10 @@ final class FullDiskCompaction {
   }
 
   private boolean isRequested(long index) {
-    return index <= requestedIndex && isPatient();
+    return index <= requestedIndex && hasRequestedRecently();
   }
 
-  private boolean isPatient() {
+  private boolean hasRequestedRecently() {
     return state.now - requestedAt < TIMEOUTS_BETWEEN_REQUESTS * state.options.electionTimeout();
   }
 
