@@ -92,7 +92,7 @@ public final class SegmentVerifier {
   public void run(long pauseMillis) {
     try {
       for (int i = 0; i + 1 < names.size() && stopping.getCount() > 0; i++) {
-        verifyPatiently(names.get(i), names.get(i + 1), pauseMillis);
+        verifyWithRetries(names.get(i), names.get(i + 1), pauseMillis);
       }
     } catch (IOException e) {
       damage.complete(e);
@@ -107,7 +107,7 @@ public final class SegmentVerifier {
    * Verifies a segment. A lack of memory or of file descriptors says nothing about the log, so it
    * only delays the work.
    */
-  private void verifyPatiently(SegmentName segment, SegmentName following, long pauseMillis)
+  private void verifyWithRetries(SegmentName segment, SegmentName following, long pauseMillis)
       throws IOException, InterruptedException {
     while (stopping.getCount() > 0) {
       try {
