@@ -11,7 +11,7 @@ import io.quorate.wire.WireWriter;
 
 /**
  * The content of an {@link ExtensionMessage} with which a follower tells its leader how late it may
- * learn of a commit.
+ * learn of a commit. That is the commit delay, which the name of this released type calls patience.
  *
  * <pre>
  *   delay (8)  {@link Fields}
@@ -42,7 +42,7 @@ public record PatienceMessage(long delayNanos) {
    * @throws IllegalArgumentException if it is invalid, or needs a later release
    */
   public static PatienceMessage of(ExtensionMessage message) {
-    String subject = "the patience of a follower";
+    String subject = "the commit delay of a follower";
     WireReader in = new WireReader(message.content(), subject);
     PatienceMessage content = new PatienceMessage(in.getLong());
     Fields.read(in).requireKnown(subject);
