@@ -27,7 +27,9 @@ final class NewCommandCheck {
 
   private static final int MAX_FAILED = 100;
 
-  /** Each command that stops the old release costs a replay, and perhaps the whole patience. */
+  /**
+   * Each command that stops the old release costs a replay, and perhaps the whole stall timeout.
+   */
   private static final int MAX_RESTARTS = 5;
 
   private final ReleasePair releasePair;

@@ -59,7 +59,7 @@ public final class Rehearsal {
   private @Nullable Integer checkpoints;
   private @Nullable Duration checkpointTime;
   private boolean acceptsNewDigest;
-  private Duration patience = Duration.ofMinutes(1);
+  private Duration stallTimeout = Duration.ofMinutes(1);
   private DoubleConsumer progress = fraction -> {};
 
   private Rehearsal(@Nullable Path directory, @Nullable Source storage) {
@@ -161,7 +161,7 @@ public final class Rehearsal {
     if (time.isNegative() || time.isZero()) {
       throw new IllegalArgumentException("the patience must be positive, not " + time);
     }
-    patience = time;
+    stallTimeout = time;
     return this;
   }
 
@@ -247,7 +247,7 @@ public final class Rehearsal {
             + " groups was rehearsed.");
       }
       try (Launcher launcher =
-          new Launcher(first, second, history.cluster(), patience, workspace)) {
+          new Launcher(first, second, history.cluster(), stallTimeout, workspace)) {
         boolean isBackupAlone = source == null;
         var plan = new RehearsalRun.Plan(
             requireNonNullElse(checkpoints, DEFAULT_CHECKPOINTS),
