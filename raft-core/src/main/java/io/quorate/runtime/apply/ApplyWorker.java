@@ -234,8 +234,8 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
       gate.guard(capture).copyBefore(failed.entry(), now);
     }
     if (wait.isWaiting()) {
-      if (now - wait.patientUntil() < 0) {
-        return wait.patientUntil();
+      if (now - wait.overdueAt() < 0) {
+        return wait.overdueAt();
       }
       logFailure();
       // The wait may take for ever: a server that was removed never learns the outcome.

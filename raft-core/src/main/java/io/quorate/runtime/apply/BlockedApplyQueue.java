@@ -55,7 +55,7 @@ final class BlockedApplyQueue<C, R> {
   private final AtomicReference<@Nullable Failed<C, R>> unlogged = new AtomicReference<>();
 
   /** Time from which on the present wait is logged, and fails requests for a snapshot. */
-  private long patientUntil;
+  private long overdueAt;
 
   BlockedApplyQueue(String name, Workers workers) {
     this.name = name;
@@ -106,14 +106,14 @@ final class BlockedApplyQueue<C, R> {
     return heldBack;
   }
 
-  long patientUntil() {
-    return patientUntil;
+  long overdueAt() {
+    return overdueAt;
   }
 
   void onCommandFailed(Failed<C, R> command) {
     failed = command;
     unlogged.set(command);
-    patientUntil = workers.nanoTime() + TIMEOUT_NANOS;
+    overdueAt = workers.nanoTime() + TIMEOUT_NANOS;
   }
 
   /** Notes that the failed command counts as failed everywhere. */
@@ -124,7 +124,7 @@ final class BlockedApplyQueue<C, R> {
 
   void onStateWrong() {
     isStateWrong = true;
-    patientUntil = workers.nanoTime() + TIMEOUT_NANOS;
+    overdueAt = workers.nanoTime() + TIMEOUT_NANOS;
   }
 
   void holdBack(Restore<?, ?> restore) {

@@ -263,10 +263,10 @@ class FailedCommandTest {
   @Test
   @DisplayName("the server answers no read while the outcome of a failed command is open")
   void readsWait() {
-    RaftConfig impatient =
+    RaftConfig shortStall =
         CONFIG.toBuilder().maxApplyStall(CONFIG.electionTimeout()).build();
     SteppedNode node = new SteppedNode(
-            impatient,
+            shortStall,
             FaultyStorage.inMemory(),
             new StartMode.Bootstrap(ClusterConfiguration.ofVoters(List.of(A, B, C))),
             machine)
@@ -286,7 +286,7 @@ class FailedCommandTest {
     assertThat(read.future()).isNotDone();
 
     // The other servers answer, but do not report the command. In the end the leader decides alone.
-    long beats = impatient.maxApplyStall().dividedBy(CONFIG.heartbeatInterval()) + 2;
+    long beats = shortStall.maxApplyStall().dividedBy(CONFIG.heartbeatInterval()) + 2;
     for (int i = 0; i < beats; i++) {
       node.workers.pass(CONFIG.heartbeatInterval().toNanos());
       node.acknowledge();
