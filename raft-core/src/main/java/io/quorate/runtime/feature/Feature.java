@@ -36,7 +36,7 @@ public enum Feature {
   /** The server tells a slow follower how far the other servers have come. */
   BACKLOGS(5, false),
 
-  /** The server tells a coalescing follower later of commits. */
+  /** The server tells a coalescing follower later of commits. The frozen formats have this name. */
   PATIENCE(6, false),
 
   /** The server knows the request to spread the leaders by priority. */

@@ -101,8 +101,8 @@ class ExtensionPromiseTest {
             "backlogs", new BacklogMessage.Answer(7, 3))
         .forEach((name, backlog) ->
             note(name, backlog, backlog.toMessage(LOG, A, B, 2), BacklogMessage::of));
-    PatienceMessage patience = new PatienceMessage(50_000_000);
-    note("patience", patience, patience.toMessage(LOG, A, B, 2), PatienceMessage::of);
+    PatienceMessage commitDelay = new PatienceMessage(50_000_000);
+    note("patience", commitDelay, commitDelay.toMessage(LOG, A, B, 2), PatienceMessage::of);
     ReadQuestion read = new ReadQuestion(9, 7);
     note("question for a read index", read, read.toMessage(LOG, A, B, 2), ReadQuestion::of);
     for (WaitMessage.Signal type : WaitMessage.Signal.values()) {
