@@ -176,9 +176,9 @@ class AdminRouterTest {
         SteppedNode.track("a transfer", alone.node.transferLeadership());
     SteppedNode node = following();
     TrackedRequest<ClusterConfiguration> sent = addD(node);
-    long patience = CONFIG.requestTimeout().toNanos();
-    for (long passed = 0; passed < patience + REPEAT; passed += REPEAT) {
-      assertThat(passed >= patience || !change.future().isDone()).isTrue();
+    long timeout = CONFIG.requestTimeout().toNanos();
+    for (long passed = 0; passed < timeout + REPEAT; passed += REPEAT) {
+      assertThat(passed >= timeout || !change.future().isDone()).isTrue();
       alone.workers.pass(REPEAT);
       follow(node, B, 1);
       node.workers.pass(REPEAT);
