@@ -171,7 +171,7 @@ class CoalescingPolicyTest {
     RaftNode<String, String> leader = server.lead(MANY, Entry::command);
     server.workers.pass(10 * DELAY);
     append(MANY, 2);
-    CompletableFuture<?> first = leader.propose("begins the patience");
+    CompletableFuture<?> first = leader.propose("begins the coalescing");
     server.workers.pass((1 + pauseMillis) * MILLI);
     assertThat(first).isCompleted();
     var together = Stream.generate(() -> leader.propose("x")).limit(callers).toList();
