@@ -116,7 +116,7 @@ class FencedLockTest {
   @Test
   void anInterruptEndsOnlyAnInterruptibleWait() throws Exception {
     here.lock();
-    Background<Boolean> patient = Background.start(() -> {
+    Background<Boolean> uninterruptible = Background.start(() -> {
       there.lock();
       there.unlock();
       return Thread.interrupted();
@@ -126,12 +126,12 @@ class FencedLockTest {
       return true;
     });
     Await.until(() -> here.getQueueLength() == 2);
-    patient.thread().interrupt();
+    uninterruptible.thread().interrupt();
     interruptible.thread().interrupt();
     assertThatThrownBy(interruptible::get).isInstanceOf(InterruptedException.class);
     Await.until(() -> here.getQueueLength() == 1);
     here.unlock();
-    assertThat(patient.get()).as("the interrupt is kept").isTrue();
+    assertThat(uninterruptible.get()).as("the interrupt is kept").isTrue();
   }
 
   @Test

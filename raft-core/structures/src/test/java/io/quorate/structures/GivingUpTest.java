@@ -33,7 +33,7 @@ class GivingUpTest {
     }
   }
 
-  /** A pause of the machine can outlast the patience of one waiter, but hardly that of many. */
+  /** A pause of the machine can outlast the timeout of one waiter, but hardly that of many. */
   @ParameterizedTest
   @EnumSource(Site.Place.class)
   void anInterruptedWaiterHasLeftTheQueue(Site.Place place) throws Exception {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** The election on real threads. */
 class LeaderElectionTest {
-  private static final long PATIENCE = Await.LIMIT.toSeconds();
+  private static final long TIMEOUT_SECONDS = Await.LIMIT.toSeconds();
 
   private final Servers servers = new Servers();
   private final LeaderElection here = servers.first.election("e");
@@ -49,8 +49,8 @@ class LeaderElectionTest {
     servers.first.close();
 
     assertThat(ann.isLeader()).isFalse();
-    assertThat(ann.awaitLeadership(PATIENCE, SECONDS)).isFalse();
-    assertThat(bob.awaitLeadership(PATIENCE, SECONDS)).isTrue();
+    assertThat(ann.awaitLeadership(TIMEOUT_SECONDS, SECONDS)).isFalse();
+    assertThat(bob.awaitLeadership(TIMEOUT_SECONDS, SECONDS)).isTrue();
     assertThat(bob.getFence()).isGreaterThan(fence);
     Await.until(() -> seen.contains(Optional.of(new Leader("bob", bob.getFence()))));
     Await.until(() -> events.size() == 3);
@@ -69,7 +69,7 @@ class LeaderElectionTest {
     Candidate bob = there.campaign("bob", fence -> () -> {
       throw new AssertionError("cannot stop");
     });
-    assertThat(bob.awaitLeadership(PATIENCE, SECONDS)).isTrue();
+    assertThat(bob.awaitLeadership(TIMEOUT_SECONDS, SECONDS)).isTrue();
     bob.close();
     assertThat(there.getLeader().map(Leader::id)).isNotEqualTo(Optional.of("bob"));
   }
