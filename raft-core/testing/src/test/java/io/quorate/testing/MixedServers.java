@@ -48,7 +48,7 @@ final class MixedServers {
   static final NodeId N2 = NodeId.of("n2");
   static final NodeId N3 = NodeId.of("n3");
 
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   /** A sum that can survive a restart, like a state on disk. */
   static final class Total implements StateMachine<Long, Long> {
@@ -235,10 +235,10 @@ final class MixedServers {
   }
 
   void runUntil(BooleanSupplier condition) {
-    long limit = time.now() + PATIENCE.toNanos();
+    long limit = time.now() + TIMEOUT.toNanos();
     while (!condition.getAsBoolean()) {
       if (!time.step(limit)) {
-        throw new AssertionError("the condition is still false after " + PATIENCE);
+        throw new AssertionError("the condition is still false after " + TIMEOUT);
       }
     }
   }

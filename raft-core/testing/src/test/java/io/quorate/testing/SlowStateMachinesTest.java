@@ -151,7 +151,7 @@ class SlowStateMachinesTest {
   }
 
   @Test
-  @DisplayName("if all servers are slow, they stay ready, and refuse all but patient callers")
+  @DisplayName("if all servers are slow, they stay ready, and refuse all but long timeouts")
   void all() {
     form(N1, N2, N3);
     long term = servers.node(N1).status().term();
@@ -159,9 +159,9 @@ class SlowStateMachinesTest {
 
     ALL.forEach(id -> assertRefused(servers.node(id).propose(1000L)));
     ALL.forEach(id -> assertThat(isReady(id)).isTrue());
-    CompletableFuture<?> patient = servers.node(N1).propose(0L, Duration.ofHours(1));
+    CompletableFuture<?> withLongTimeout = servers.node(N1).propose(0L, Duration.ofHours(1));
     assertThat(readiness(N2)).containsExactly(true);
-    assertThat(patient).isCompleted();
+    assertThat(withLongTimeout).isCompleted();
     assertThat(servers.node(N1).status().term()).isEqualTo(term);
     assertRecovered(N1);
   }
