@@ -14,17 +14,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Elections of many groups at once. All times are virtual. */
 @Tag("thorough")
 class ElectionStormTest {
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   @Test
   @DisplayName("weak servers need about one election for each group, and then still fail over")
   void weakStart() throws IOException {
     WeakServers servers = new WeakServers(1000, 1);
     servers.nanosPerMessage = 100_000;
-    assertThat(servers.settle(PATIENCE)).isTrue();
+    assertThat(servers.settle(TIMEOUT)).isTrue();
     assertThat(servers.elections).isBetween(1000, 1200);
     servers.loseFirst();
-    assertThat(servers.awaitLeaders(PATIENCE)).isLessThan(Duration.ofSeconds(6));
+    assertThat(servers.awaitLeaders(TIMEOUT)).isLessThan(Duration.ofSeconds(6));
   }
 
   /** The bounds are a third above the times with a fixed limit of elections. */
@@ -34,10 +34,10 @@ class ElectionStormTest {
   void failover(long roundTrip, long write, long seconds) throws IOException {
     WeakServers servers = new WeakServers(300, 1);
     servers.nanosPerMessage = 5000;
-    assertThat(servers.settle(PATIENCE)).isTrue();
+    assertThat(servers.settle(TIMEOUT)).isTrue();
     servers.roundTripNanos = Duration.ofMillis(roundTrip).toNanos();
     servers.slowDisks(Duration.ofMillis(write));
     servers.loseFirst();
-    assertThat(servers.awaitLeaders(PATIENCE)).isLessThan(Duration.ofSeconds(seconds));
+    assertThat(servers.awaitLeaders(TIMEOUT)).isLessThan(Duration.ofSeconds(seconds));
   }
 }
