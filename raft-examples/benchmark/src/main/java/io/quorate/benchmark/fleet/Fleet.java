@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 
 /** The processes of three servers and of their clients. */
 final class Fleet implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofSeconds(90);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
   private static final int INSTANCES_IN_PROCESS = 175;
 
   private final Registry registry;
@@ -155,10 +155,10 @@ final class Fleet implements AutoCloseable {
 
   private static void await(BooleanSupplier condition, Supplier<String> problem)
       throws InterruptedException {
-    long end = System.nanoTime() + PATIENCE.toNanos();
+    long end = System.nanoTime() + TIMEOUT.toNanos();
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() - end > 0) {
-        throw new IllegalStateException("after " + PATIENCE.toSeconds() + " s, " + problem.get());
+        throw new IllegalStateException("after " + TIMEOUT.toSeconds() + " s, " + problem.get());
       }
       Thread.sleep(100);
     }
