@@ -14,7 +14,7 @@ final class BackupClient implements Target {
   BackupClient(HostSettings settings) {
     client = RaftClient.builder(HostSettings.CLUSTER, Codec.bytes(), Codec.bytes())
         .servers(HostSettings.forAllServers(settings::address))
-        .timeout(QuorateDatabase.PATIENCE)
+        .timeout(QuorateDatabase.LONG_TIMEOUT)
         .build();
   }
 

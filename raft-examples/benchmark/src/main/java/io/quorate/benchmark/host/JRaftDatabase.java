@@ -29,7 +29,7 @@ final class JRaftDatabase implements Target, DatabaseServer {
       options.setFsm(store);
       options.setSnapshotUri(directory.resolve("raft/snapshots").toString());
       options.setSnapshotIntervalSecs(0);
-      options.setRpcInstallSnapshotTimeout((int) QuorateDatabase.PATIENCE.toMillis());
+      options.setRpcInstallSnapshotTimeout((int) QuorateDatabase.LONG_TIMEOUT.toMillis());
       var raft = options.getRaftOptions();
       raft.setMaxByteCountPerRpc(Math.max(raft.getMaxByteCountPerRpc(), Utils.RAFT_DATA_BUF_SIZE));
     });

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /** A server of Quorate with a database. Server 0 leads, however busy the disk is. */
 final class QuorateDatabase implements Target, DatabaseServer {
-  static final Duration PATIENCE = Duration.ofMinutes(30);
+  static final Duration LONG_TIMEOUT = Duration.ofMinutes(30);
 
   private static final SnapshotPolicy POLICY =
       SnapshotPolicy.builder().everyEntries(2000).trailingEntries(1000).build();
@@ -34,7 +34,7 @@ final class QuorateDatabase implements Target, DatabaseServer {
         .seeds(QuorateServer.seeds(settings))
         .config(RaftConfig.builder()
             .snapshots(POLICY)
-            .requestTimeout(PATIENCE)
+            .requestTimeout(LONG_TIMEOUT)
             .maxWriteStall(Duration.ofMinutes(1))
             .maxApplyStall(Duration.ofMinutes(1))
             .electionTimers(number == 0)

@@ -12,7 +12,7 @@ import org.HdrHistogram.Recorder;
 
 /** Threads that each wait for the result of a request before they send the next one. */
 final class WaitingCallers {
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
+  private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
   private static final long HEARTBEAT_MILLIS = Scenario.ELECTION_MILLIS / 10;
 
   private final Target target;
@@ -44,7 +44,7 @@ final class WaitingCallers {
       measured.add(latencies.getIntervalHistogram());
     } while (measured.getTotalCount() == 0
         && failed.get() == 0
-        && System.nanoTime() - begin < PATIENCE_NANOS);
+        && System.nanoTime() - begin < TIMEOUT_NANOS);
     double seconds = (System.nanoTime() - begin) / 1e9;
     // A server that began later must not have the cluster to itself at the end of its measurement.
     Thread.sleep(leadIn.toMillis() / 2);
@@ -62,7 +62,7 @@ final class WaitingCallers {
   private void awaitEnd() throws InterruptedException {
     long begin = System.nanoTime();
     while (!running.await(HEARTBEAT_MILLIS, TimeUnit.MILLISECONDS)) {
-      if (System.nanoTime() - begin > PATIENCE_NANOS) {
+      if (System.nanoTime() - begin > TIMEOUT_NANOS) {
         throw new IllegalStateException(running.getCount() + " requests do not end");
       }
       // A follower's last read may need a heartbeat, and SOFAJRaft has a long timeout here.
