@@ -92,7 +92,7 @@ final class MixedCluster implements AutoCloseable {
 
   /** Waits for a condition, while the processes go on writing. */
   void await(String what, Callable<Boolean> condition) throws Exception {
-    long deadline = System.nanoTime() + SECONDS.toNanos(Program.PATIENCE_SECONDS);
+    long deadline = System.nanoTime() + SECONDS.toNanos(Program.TIMEOUT_SECONDS);
     while (!condition.call()) {
       assertThat(deadline - System.nanoTime()).as("time left until %s", what).isPositive();
       awaitProgress();
@@ -108,7 +108,7 @@ final class MixedCluster implements AutoCloseable {
   /** Returns the result of a request that must succeed. */
   String ask(String name, String operation, int group, String argument)
       throws InterruptedException {
-    long deadline = System.nanoTime() + SECONDS.toNanos(Program.PATIENCE_SECONDS);
+    long deadline = System.nanoTime() + SECONDS.toNanos(Program.TIMEOUT_SECONDS);
     String answer;
     do {
       answer = attempt(name, operation, group, argument);

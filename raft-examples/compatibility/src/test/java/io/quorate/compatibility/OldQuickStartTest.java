@@ -138,7 +138,7 @@ class OldQuickStartTest {
 
   /** Presses a key on one server after the other until one adds 1. Returns the new value. */
   private long addOne(long before) throws InterruptedException {
-    long deadline = System.nanoTime() + SECONDS.toNanos(Program.PATIENCE_SECONDS);
+    long deadline = System.nanoTime() + SECONDS.toNanos(Program.TIMEOUT_SECONDS);
     for (int attempt = 0; ; attempt++) {
       Program server = servers.get(attempt % servers.size());
       String answer = server.ask("");

@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 /** A Java process with which a test exchanges lines. Its standard error goes into a file. */
 final class Program implements AutoCloseable {
   /** Time after which a test gives up waiting for a condition. */
-  static final int PATIENCE_SECONDS = 90;
+  static final int TIMEOUT_SECONDS = 90;
 
   private static final int REPORTED_LINES = 25;
 
@@ -89,7 +89,7 @@ final class Program implements AutoCloseable {
 
   /** Waits for the next line of the output. */
   String nextLine(String expected) throws InterruptedException {
-    Optional<String> line = lines.poll(PATIENCE_SECONDS, SECONDS);
+    Optional<String> line = lines.poll(TIMEOUT_SECONDS, SECONDS);
     if (line == null) {
       throw failure("has not printed " + expected);
     }
@@ -99,7 +99,7 @@ final class Program implements AutoCloseable {
   /** Closes the input, waits for the end of the process, and returns its exit code. */
   int awaitEnd() throws IOException, InterruptedException {
     process.closeInput();
-    if (!process.endsWithin(Duration.ofSeconds(PATIENCE_SECONDS))) {
+    if (!process.endsWithin(Duration.ofSeconds(TIMEOUT_SECONDS))) {
       throw failure("does not end");
     }
     reader.join();

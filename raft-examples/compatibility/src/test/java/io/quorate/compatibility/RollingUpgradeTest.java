@@ -246,7 +246,7 @@ class RollingUpgradeTest {
     administer(cluster, follower, follower);
     checkLedgers(cluster);
     // Each server announces its attributes to the leader after its start.
-    long deadline = System.nanoTime() + SECONDS.toNanos(Program.PATIENCE_SECONDS);
+    long deadline = System.nanoTime() + SECONDS.toNanos(Program.TIMEOUT_SECONDS);
     while (!cluster.ask(follower, "writer", 0, leader).equals(cluster.writer(leader))) {
       assertThat(deadline - System.nanoTime())
           .as("time left for the attributes of %s to reach %s", leader, follower)
@@ -276,7 +276,7 @@ class RollingUpgradeTest {
     assertThat(cluster.ask(client, "follow", group, client)).isEqualTo(client);
     cluster.ask(client, "snapshot", group, "n1");
     // A report leaves out a server that needs more than a second.
-    long deadline = System.nanoTime() + SECONDS.toNanos(Program.PATIENCE_SECONDS);
+    long deadline = System.nanoTime() + SECONDS.toNanos(Program.TIMEOUT_SECONDS);
     String expected = SERVERS.stream().map(id -> id + "=" + SERVERS).toList().toString();
     String status;
     do {
@@ -305,7 +305,7 @@ class RollingUpgradeTest {
   /** Returns the output of {@code quorate}, once a server has reported to it within a second. */
   private static String runTool(
       MixedCluster cluster, Jars jars, List<Integer> codes, String... words) throws Exception {
-    long deadline = System.nanoTime() + SECONDS.toNanos(Program.PATIENCE_SECONDS);
+    long deadline = System.nanoTime() + SECONDS.toNanos(Program.TIMEOUT_SECONDS);
     while (true) {
       try (Program tool = cluster.tool(jars, words)) {
         int code = tool.awaitEnd();

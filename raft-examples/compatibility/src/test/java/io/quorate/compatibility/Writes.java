@@ -75,7 +75,7 @@ final class Writes {
   }
 
   private void await(Map<String, Integer> missing) throws InterruptedException {
-    long deadline = System.nanoTime() + SECONDS.toNanos(Program.PATIENCE_SECONDS);
+    long deadline = System.nanoTime() + SECONDS.toNanos(Program.TIMEOUT_SECONDS);
     for (int next = writes.size(); !missing.isEmpty(); ) {
       assertThat(failedWhileRunning).as("commands that have failed").isEmpty();
       if (next < writes.size()) {
