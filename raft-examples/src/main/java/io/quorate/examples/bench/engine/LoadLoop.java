@@ -107,8 +107,8 @@ public final class LoadLoop {
     return measure(time, Duration.ofSeconds(END_SECONDS));
   }
 
-  long measure(Duration time, Duration patience) throws InterruptedException {
-    long deadline = System.nanoTime() + time.plus(patience).toNanos();
+  long measure(Duration time, Duration overtime) throws InterruptedException {
+    long deadline = System.nanoTime() + time.plus(overtime).toNanos();
     if (seconds == 0) {
       interval = latencies.getIntervalHistogram(interval);
       measuredFrom = System.nanoTime();
@@ -117,7 +117,7 @@ public final class LoadLoop {
     do {
       if (System.nanoTime() - deadline > 0) {
         throw new IllegalStateException(
-            "no request has ended within " + patience.toSeconds() + " s");
+            "no request has ended within " + overtime.toSeconds() + " s");
       }
       run(next);
       interval = latencies.getIntervalHistogram(interval);
