@@ -35,7 +35,7 @@ class BackupTest {
   private static final NodeId N3 = NodeId.of("n3");
 
   /** A leader gives up a change if the new voters are silent for two of its election timeouts. */
-  private static final RaftConfig PATIENT = RaftConfig.builder()
+  private static final RaftConfig LONG_ELECTION_TIMEOUT = RaftConfig.builder()
       .electionTimeout(Duration.ofSeconds(20))
       .heartbeatInterval(Duration.ofMillis(100))
       .build();
@@ -74,7 +74,7 @@ class BackupTest {
     assertThat(Quorate.run("force-configuration", "n3", "--data", copy, "--yes"))
         .isZero();
     for (NodeId id : servers.keySet()) {
-      start(id, after, id.equals(N3) ? PATIENT : RaftConfig.DEFAULT);
+      start(id, after, id.equals(N3) ? LONG_ELECTION_TIMEOUT : RaftConfig.DEFAULT);
     }
     node(N3).campaign(); // It need not wait for its long election timeout.
     node(N3)
