@@ -41,7 +41,10 @@ record Row(Target target, Fault fault, List<Option> options) {
         .toList();
   }
 
-  /** Returns the timeout of all callers, so that no patient one finds the fault for the others. */
+  /**
+   * Returns the timeout of all callers, so that none waits longer and finds the fault for the
+   * others.
+   */
   Duration timeout() {
     return Duration.ofSeconds(options.contains(Option.SHORT) ? 1 : 10);
   }
