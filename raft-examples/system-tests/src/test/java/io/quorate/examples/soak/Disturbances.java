@@ -89,7 +89,7 @@ final class Disturbances {
       return;
     }
     report.fault("full disk", machine);
-    long deadline = System.nanoTime() + Machine.PATIENCE.toNanos();
+    long deadline = System.nanoTime() + Machine.TIMEOUT.toNanos();
     while (report.problems().isEmpty()
         && machine.ask("full").filter("true"::equals).isEmpty()) {
       if (System.nanoTime() - deadline > 0) {

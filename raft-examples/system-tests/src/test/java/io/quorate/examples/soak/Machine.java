@@ -30,13 +30,13 @@ final class Machine implements AutoCloseable {
   static final long DISK_BYTES = 1 << 30;
 
   /** Time after which something counts as hanging, however busy the machine is. */
-  static final Duration PATIENCE = Duration.ofMinutes(5);
+  static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   /** Bandwidth of each connection on a slow link, which is less than the writes need. */
   private static final long SLOW_BYTES_PER_SECOND = 512 << 10;
 
   private static final ServerProcess.Program PROGRAM =
-      new ServerProcess.Program(SoakMain.class, PATIENCE, PATIENCE);
+      new ServerProcess.Program(SoakMain.class, TIMEOUT, TIMEOUT);
 
   private final String name;
   private final Path directory;
@@ -127,7 +127,7 @@ final class Machine implements AutoCloseable {
         ? CompletableFuture.completedFuture("refused the server is down")
         : current
             .ask(request)
-            .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
+            .orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
             .exceptionally(timeout -> {
               report.problem(name + " does not answer: " + request);
               return "unknown no answer";

@@ -152,7 +152,7 @@ final class Soak {
 
   /** Repeats a request until it succeeds, unless the test has a problem. */
   private void await(String otherwise, Supplier<String> request) throws InterruptedException {
-    long deadline = System.nanoTime() + Machine.PATIENCE.toNanos();
+    long deadline = System.nanoTime() + Machine.TIMEOUT.toNanos();
     while (report.problems().isEmpty()) {
       String answer = request.get();
       if (Outcome.of(answer) == Outcome.OK) {
