@@ -44,7 +44,7 @@ final class Run {
   void run(long seconds) throws IOException, InterruptedException {
     Files.createDirectories(directory);
     Settings drawn = Settings.draw(new Random(seed));
-    Settings settings = options.leaderKills() ? drawn.patient() : drawn;
+    Settings settings = options.leaderKills() ? drawn.withLongestTimeout() : drawn;
     report.note("seed " + seed + ", settings " + settings);
     Histories histories = new Histories(directory);
     try (Cluster cluster = new Cluster(directory, settings, report)) {

@@ -53,7 +53,7 @@ record Settings(
   }
 
   /** Returns settings with which every request has enough time for a change of the leader. */
-  Settings patient() {
+  Settings withLongestTimeout() {
     return new Settings(
         (int) LONGEST_REQUEST.toMillis(), electionMillis, leaseReads, false, forced);
   }
