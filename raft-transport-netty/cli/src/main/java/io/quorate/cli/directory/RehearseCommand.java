@@ -134,7 +134,7 @@ public final class RehearseCommand implements Callable<Integer> {
       paramLabel = "TIME",
       converter = ArgumentConverters.Timeout.class,
       description = "Time that a release may take without progress. Default: 60s.")
-  private @Nullable Long patienceMillis;
+  private @Nullable Long stallTimeoutMillis;
 
   @Option(
       names = "--jvm-option",
@@ -221,8 +221,8 @@ public final class RehearseCommand implements Callable<Integer> {
     if (checkpointMillis != null) {
       rehearsal.checkpointTime(Duration.ofMillis(checkpointMillis));
     }
-    if (patienceMillis != null) {
-      rehearsal.patience(Duration.ofMillis(patienceMillis));
+    if (stallTimeoutMillis != null) {
+      rehearsal.patience(Duration.ofMillis(stallTimeoutMillis));
     }
     newCommands.forEach(text -> rehearsal.newCommand(Bytes.utf8(text)));
     for (Path file : newCommandFiles) {
