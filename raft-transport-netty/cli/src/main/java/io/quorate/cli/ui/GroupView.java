@@ -128,7 +128,7 @@ record GroupView(
    * Returns this group without the advice that is too early for servers that have just returned.
    */
   GroupView whileStarting(Set<NodeId> servers) {
-    List<Finding> patient = findings.stream()
+    List<Finding> softened = findings.stream()
         .map(one -> servers.contains(one.server()) && Trait.OF_A_START.isOf(one.kind())
             ? new Finding(
                 FindingKind.STARTING.id(),
@@ -138,7 +138,7 @@ record GroupView(
             : one)
         .distinct()
         .toList();
-    return new GroupView(id, leader, commit, members, patient, service);
+    return new GroupView(id, leader, commit, members, softened, service);
   }
 
   /** Returns this group when none of its servers answers any more. */
