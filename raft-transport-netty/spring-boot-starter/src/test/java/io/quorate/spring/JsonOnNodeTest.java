@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class JsonOnNodeTest {
   private static final Codec<Payment> CODEC = JsonCodec.of(Payment.class);
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final String address = LoopbackPorts.reserveAddress();
 
@@ -82,13 +82,13 @@ class JsonOnNodeTest {
     Ledger ledger = new Ledger();
     try (var node = start(ledger);
         var client = RaftClient.builder("ledger", CODEC, CODEC).servers(address).build()) {
-      assertThat(node.propose(new Payment(), PATIENCE).join().result()).isInstanceOf(Refund.class);
+      assertThat(node.propose(new Payment(), TIMEOUT).join().result()).isInstanceOf(Refund.class);
       assertThatThrownBy(node.propose(new Refund())::join)
           .hasCauseInstanceOf(CommandFailedException.class)
           .hasMessageContaining("superclass");
       assertThat(node.read(ledger::size).join()).isEqualTo(1);
 
-      assertHandled(client.propose(new Payment(), PATIENCE));
+      assertHandled(client.propose(new Payment(), TIMEOUT));
       assertThat(node.read(ledger::size).join()).isEqualTo(2);
 
       assertThat(node.proposeOnce("key", new Payment()).join().result()).isInstanceOf(Refund.class);
@@ -101,7 +101,7 @@ class JsonOnNodeTest {
     }
     Ledger restarted = new Ledger();
     try (var node = start(restarted)) {
-      assertThat(node.read(restarted::size, PATIENCE).join()).isEqualTo(3);
+      assertThat(node.read(restarted::size, TIMEOUT).join()).isEqualTo(3);
     }
   }
 }

@@ -31,7 +31,7 @@ class ShutdownOrderTest {
   final Applications applications = new Applications();
 
   /** Spring creates this executor before the beans of the starter. */
-  static class Patient {
+  static class AwaitsTasks {
     @Bean
     ThreadPoolTaskExecutor executor() {
       ThreadPoolTaskExecutor executor = new ThreadPoolTaskExecutor();
@@ -75,8 +75,8 @@ class ShutdownOrderTest {
 
   static Stream<List<Class<?>>> beans() {
     return Stream.of(
-        List.of(Patient.class, Independent.class),
-        List.of(Patient.class, WithExecutor.class),
+        List.of(AwaitsTasks.class, Independent.class),
+        List.of(AwaitsTasks.class, WithExecutor.class),
         List.of(ThreadForEachTask.class, WithExecutor.class));
   }
 
