@@ -218,7 +218,7 @@ final class EffectHandler<C, R> {
     if (persist.base() != null || !isSmall(weight)) {
       return Urgency.ALWAYS;
     }
-    return parts.core.expectsCommit() ? Urgency.NEXT_TICK : Urgency.UNLESS_PATIENT;
+    return parts.core.expectsCommit() ? Urgency.NEXT_TICK : Urgency.UNLESS_COALESCING;
   }
 
   /** Passes committed entries to the applier, with the proposals that wait for them. */

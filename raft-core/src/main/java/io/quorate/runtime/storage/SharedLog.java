@@ -31,7 +31,7 @@ public final class SharedLog {
     /** Within some milliseconds, or later in a coalescing group. */
     NEXT_TICK,
     /** At once, or later in a coalescing group. */
-    UNLESS_PATIENT,
+    UNLESS_COALESCING,
     /** At once in any group. */
     ALWAYS
   }
