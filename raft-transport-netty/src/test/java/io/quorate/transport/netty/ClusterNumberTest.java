@@ -13,7 +13,7 @@ import io.quorate.transport.netty.cluster.ClusterProof;
 import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.codec.Wire;
 import io.quorate.transport.netty.fixtures.LeaksFail;
-import io.quorate.transport.netty.fixtures.Patient;
+import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.fixtures.Recorder;
 import io.quorate.transport.netty.handshake.RawEnd;
 import io.quorate.transport.netty.proto.Challenge;
@@ -42,7 +42,7 @@ class ClusterNumberTest {
   private final Recorder recorder = new Recorder();
   private final ServerSocket addressOfA = RawEnd.listen();
   private final NetworkSettings settings =
-      Patient.settings(CLUSTER, patient -> patient.proofTimeout = Duration.ofMillis(50));
+      Untimed.settings(CLUSTER, builder -> builder.proofTimeout = Duration.ofMillis(50));
   private final NettyTransport b =
       new NettyTransport(B, Map.of(A, RawEnd.addressOf(addressOfA)), settings);
 
@@ -137,7 +137,7 @@ class ClusterNumberTest {
     ClusterConfiguration voters = ClusterConfiguration.ofVoters(List.of(A, B)).withCluster(number);
     b.update(GroupId.FIRST, new ClusterView(B, ClusterNumber.UNKNOWN, 0, voters));
     // This member has not got a question from B, so it cannot tell the number.
-    try (NettyTransport a = Patient.transport(CLUSTER, A)
+    try (NettyTransport a = Untimed.transport(CLUSTER, A)
         .listen("127.0.0.1:0")
         .peer(B, RawEnd.addressOf(b))
         .build()) {

@@ -19,7 +19,7 @@ import io.quorate.transport.netty.codec.MessageFrames;
 import io.quorate.transport.netty.codec.Wire;
 import io.quorate.transport.netty.fixtures.FreePorts;
 import io.quorate.transport.netty.fixtures.LeaksFail;
-import io.quorate.transport.netty.fixtures.Patient;
+import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.fixtures.Recorder;
 import io.quorate.transport.netty.handshake.RawEnd;
 import io.quorate.transport.netty.proto.GroupIntroduction;
@@ -73,9 +73,9 @@ class ManyGroupsTest {
   @Test
   @DisplayName("a server tells the number of a group only to servers that have proved another one")
   void keepsNumbersSecret() throws Exception {
-    NetworkSettings settings = Patient.settings(CLUSTER, patient -> {
-      patient.listener = recorderOfA;
-      patient.proofTimeout = Duration.ofMillis(50);
+    NetworkSettings settings = Untimed.settings(CLUSTER, builder -> {
+      builder.listener = recorderOfA;
+      builder.proofTimeout = Duration.ofMillis(50);
     });
     try (ServerSocket addressOfB = RawEnd.listen();
         NettyTransport a =
@@ -175,7 +175,7 @@ class ManyGroupsTest {
 
   private static NettyTransport transport(
       NodeId self, NodeId peer, NodeAddress address, Recorder recorder, NodeAddress listen) {
-    return Patient.transport(CLUSTER, self)
+    return Untimed.transport(CLUSTER, self)
         .listen(listen)
         .peer(peer, address)
         .listener(recorder)

@@ -14,8 +14,8 @@ import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.codec.Wire;
 import io.quorate.transport.netty.fixtures.FreePorts;
 import io.quorate.transport.netty.fixtures.LeaksFail;
-import io.quorate.transport.netty.fixtures.Patient;
 import io.quorate.transport.netty.fixtures.Recorder;
+import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.fixtures.Views;
 import io.quorate.transport.netty.handshake.RawEnd;
 import io.quorate.transport.netty.proto.Hello;
@@ -56,7 +56,7 @@ class NettyTransportTest {
   @DisplayName("names the address that is not available")
   void namesTakenAddress() throws IOException {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        NettyTransport a = Patient.transport(CLUSTER, A)
+        NettyTransport a = Untimed.transport(CLUSTER, A)
             .listen("127.0.0.1:" + taken.getLocalPort())
             .build()) {
       assertThatThrownBy(() -> a.start(recorderOfA))
@@ -103,7 +103,7 @@ class NettyTransportTest {
   @DisplayName("finds a peer that has moved at the address that the application has given")
   void findsMovedPeer() throws Exception {
     NodeAddress addressOfB = FreePorts.next();
-    try (NettyTransport a = Patient.transport(CLUSTER, A)
+    try (NettyTransport a = Untimed.transport(CLUSTER, A)
             .listen("127.0.0.1:0")
             .peer(B, addressOfB)
             .listener(recorderOfA)
@@ -128,7 +128,7 @@ class NettyTransportTest {
       return List.of(InetAddress.getLoopbackAddress());
     };
     try (ServerSocket server = RawEnd.listen();
-        NettyTransport a = Patient.transport(CLUSTER, A)
+        NettyTransport a = Untimed.transport(CLUSTER, A)
             .listen("127.0.0.1:0")
             .peer(B, new NodeAddress("b.example", server.getLocalPort()))
             .nameResolver(names)
@@ -152,7 +152,7 @@ class NettyTransportTest {
       return List.of(InetAddress.getLoopbackAddress());
     };
     try (ServerSocket server = RawEnd.listen();
-        NettyTransport a = Patient.transport(CLUSTER, A)
+        NettyTransport a = Untimed.transport(CLUSTER, A)
             .listen("127.0.0.1:0")
             .peer(B, new NodeAddress("b.example", server.getLocalPort()))
             .nameResolver(names)
@@ -184,7 +184,7 @@ class NettyTransportTest {
   @Test
   @DisplayName("does not take a connection for dead while a large frame arrives slowly")
   void answersWhileFrameArrives() throws Exception {
-    try (NettyTransport b = impatientServer();
+    try (NettyTransport b = serverWithShortTimeout();
         RawEnd end = RawEnd.connect(b.localAddress())) {
       byte[] frame = Wire.encode(append(A, B, 100));
       enterWith(end, Arrays.copyOf(frame, frame.length - 1));
@@ -196,7 +196,7 @@ class NettyTransportTest {
   @DisplayName("closes a connection on which nothing arrives, and opens another one")
   void givesUpTheDead() throws Exception {
     try (ServerSocket server = RawEnd.listen();
-        NettyTransport a = Patient.transport(CLUSTER, A)
+        NettyTransport a = Untimed.transport(CLUSTER, A)
             .listen("127.0.0.1:0")
             .peer(B, RawEnd.addressOf(server))
             .deadAfter(Duration.ofMillis(200))
@@ -219,7 +219,7 @@ class NettyTransportTest {
   @Test
   @DisplayName("answers pings, and disconnects a server that becomes silent")
   void expectsSignsOfLife() throws Exception {
-    try (NettyTransport b = impatientServer();
+    try (NettyTransport b = serverWithShortTimeout();
         RawEnd end = RawEnd.connect(b.localAddress())) {
       enterWith(end, Wire.encode(FrameType.PING, Ping.getDefaultInstance()));
       assertThat(end.read().type()).isEqualTo(FrameType.PONG);
@@ -243,7 +243,7 @@ class NettyTransportTest {
   @DisplayName("accepts no messages from a client, even if it claims to be a server")
   void tellsClientsFromNodes() throws Exception {
     NodeId stranger = NodeId.of("stranger");
-    try (NettyTransport b = Patient.transport(CLUSTER, B).listen("127.0.0.1:0").build();
+    try (NettyTransport b = Untimed.transport(CLUSTER, B).listen("127.0.0.1:0").build();
         RawEnd end = startAndConnect(b)) {
       assertThat(end.enter(RawEnd.hello(CLUSTER, stranger, B).setLane(Lane.LANE_CLIENT))
               .type())
@@ -302,12 +302,12 @@ class NettyTransportTest {
         throw new IllegalStateException("on purpose");
       }
     };
-    try (NettyTransport a = Patient.transport(CLUSTER, A)
+    try (NettyTransport a = Untimed.transport(CLUSTER, A)
             .listen("127.0.0.1:0")
             .peer(B, addressOfB)
             .listener(failing)
             .build();
-        NettyTransport b = Patient.transport(CLUSTER, B)
+        NettyTransport b = Untimed.transport(CLUSTER, B)
             .listen(addressOfB)
             .peer(A, FreePorts.next())
             .build()) {
@@ -327,7 +327,7 @@ class NettyTransportTest {
   @Test
   @DisplayName("refuses to send a message in the name of another server")
   void refusesForeignSender() {
-    try (NettyTransport b = Patient.transport(CLUSTER, B).build()) {
+    try (NettyTransport b = Untimed.transport(CLUSTER, B).build()) {
       assertThatThrownBy(() -> b.send(List.of(vote(A, B, 1))))
           .isInstanceOf(IllegalArgumentException.class);
     }
@@ -336,7 +336,7 @@ class NettyTransportTest {
   private static NettyTransport start(
       NodeId self, NodeAddress listen, NodeId peer, NodeAddress address, Recorder recorder)
       throws IOException {
-    NettyTransport transport = Patient.transport(CLUSTER, self)
+    NettyTransport transport = Untimed.transport(CLUSTER, self)
         .listen(listen)
         .peer(peer, address)
         .listener(recorder)
@@ -346,9 +346,9 @@ class NettyTransportTest {
   }
 
   /** Starts B, which disconnects others after half a second of silence. */
-  private NettyTransport impatientServer() throws IOException {
+  private NettyTransport serverWithShortTimeout() throws IOException {
     NettyTransport b =
-        Patient.transport(CLUSTER, B).deadAfter(Duration.ofMillis(500)).build();
+        Untimed.transport(CLUSTER, B).deadAfter(Duration.ofMillis(500)).build();
     b.start(recorderOfB);
     return b;
   }

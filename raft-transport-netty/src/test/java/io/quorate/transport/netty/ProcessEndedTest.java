@@ -9,8 +9,8 @@ import io.quorate.spi.Transport;
 import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.fixtures.FreePorts;
 import io.quorate.transport.netty.fixtures.LeaksFail;
-import io.quorate.transport.netty.fixtures.Patient;
 import io.quorate.transport.netty.fixtures.Recorder;
+import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.handshake.RawEnd;
 import io.quorate.transport.netty.settings.NameResolver;
 import java.io.IOException;
@@ -46,7 +46,7 @@ class ProcessEndedTest {
     NodeAddress addressOfB = FreePorts.next();
     try (NettyTransport a = startA(addressOfB, NameResolver.SYSTEM)) {
       for (int lives = 0; lives < 2; lives++) {
-        try (NettyTransport b = Patient.transport(CLUSTER, B).listen(addressOfB).build()) {
+        try (NettyTransport b = Untimed.transport(CLUSTER, B).listen(addressOfB).build()) {
           b.start(message -> {});
           assertThat(recorder.nextEvent()).isEqualTo("connected b");
           ended.clear();
@@ -111,11 +111,11 @@ class ProcessEndedTest {
         InetAddress.getByName("127.0.0.2"),
         InetAddress.getByName("127.0.0.3"));
     try (NettyTransport c =
-        Patient.transport(CLUSTER, NodeId.of("c")).listen("127.0.0.2:" + port).build()) {
+        Untimed.transport(CLUSTER, NodeId.of("c")).listen("127.0.0.2:" + port).build()) {
       c.start(message -> {});
       try (NettyTransport a = startA(new NodeAddress("all.example", port), host -> hosts)) {
         try (NettyTransport b =
-            Patient.transport(CLUSTER, B).listen("127.0.0.3:" + port).build()) {
+            Untimed.transport(CLUSTER, B).listen("127.0.0.3:" + port).build()) {
           b.start(message -> {});
           // Until B listens, the refusal of C is reported.
           String event = recorder.nextEvent();
@@ -132,7 +132,7 @@ class ProcessEndedTest {
   }
 
   private NettyTransport startA(NodeAddress addressOfB, NameResolver names) throws IOException {
-    NettyTransport a = Patient.transport(CLUSTER, A)
+    NettyTransport a = Untimed.transport(CLUSTER, A)
         .peer(B, addressOfB)
         .nameResolver(names)
         .listener(recorder)

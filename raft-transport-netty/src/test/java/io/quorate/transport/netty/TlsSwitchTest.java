@@ -15,7 +15,7 @@ import io.quorate.memory.MemoryLogStorage;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.fixtures.Authority;
 import io.quorate.transport.netty.fixtures.FreePorts;
-import io.quorate.transport.netty.fixtures.Patient;
+import io.quorate.transport.netty.fixtures.Untimed;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -125,7 +125,7 @@ class TlsSwitchTest {
   }
 
   private RaftNode.Builder<Long, Long> builder(NodeId self, @Nullable Tls tls) throws IOException {
-    NettyTransportBuilder transport = Patient.transport("cluster", self)
+    NettyTransportBuilder transport = Untimed.transport("cluster", self)
         .listen(requireNonNull(addresses.get(self)))
         .peers(addresses);
     long[] last = {0};

@@ -13,8 +13,8 @@ import io.quorate.transport.netty.client.OneServerClient;
 import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.fixtures.Authority;
 import io.quorate.transport.netty.fixtures.LeaksFail;
-import io.quorate.transport.netty.fixtures.Patient;
 import io.quorate.transport.netty.fixtures.Recorder;
+import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.handshake.RawEnd;
 import io.quorate.transport.netty.proto.Challenge;
 import io.quorate.transport.netty.proto.Hello;
@@ -69,7 +69,7 @@ class TlsTest {
 
   private NettyTransport start(@Nullable Tls tls) throws IOException {
     NettyTransportBuilder builder =
-        Patient.transport(CLUSTER, B).listen("127.0.0.1:0").listener(recorder);
+        Untimed.transport(CLUSTER, B).listen("127.0.0.1:0").listener(recorder);
     NettyTransport transport = (tls == null ? builder : builder.tls(tls)).build();
     transport.start(recorder);
     return transport;
@@ -161,7 +161,7 @@ class TlsTest {
     Tls filesOfA = authority.issue(directory.resolve("a"), "a");
     Recorder recorderOfA = new Recorder();
     try (ServerSocket server = authority.listen(authority.certificate(1, "c"));
-        NettyTransport a = Patient.transport(CLUSTER, A)
+        NettyTransport a = Untimed.transport(CLUSTER, A)
             .peer(B, RawEnd.addressOf(server))
             .listener(recorderOfA)
             .tls(filesOfA)
@@ -185,7 +185,7 @@ class TlsTest {
     Tls filesOfA = authority.issue(directory.resolve("a"), "a");
     Recorder recorderOfA = new Recorder();
     try (ServerSocket server = RawEnd.listen();
-        NettyTransport a = Patient.transport(CLUSTER, A)
+        NettyTransport a = Untimed.transport(CLUSTER, A)
             .peer(B, RawEnd.addressOf(server))
             .listener(recorderOfA)
             .tls(filesOfA)
@@ -234,7 +234,7 @@ class TlsTest {
       "a reserved connection needs an operator's certificate, or without TLS only the wish")
   void reservesConnections() throws Exception {
     b.close();
-    b = Patient.transport(CLUSTER, B).maxConnections(10).tls(files.allowPlain()).build();
+    b = Untimed.transport(CLUSTER, B).maxConnections(10).tls(files.allowPlain()).build();
     b.start(recorder);
     List<RawEnd> clients = new ArrayList<>();
     try {
@@ -256,9 +256,9 @@ class TlsTest {
   }
 
   private String askAsOperator(@Nullable Tls tls) {
-    NetworkSettings settings = Patient.settings(CLUSTER, patient -> {
-      patient.operator = true;
-      patient.tls = tls == null ? null : tls.files();
+    NetworkSettings settings = Untimed.settings(CLUSTER, builder -> {
+      builder.operator = true;
+      builder.tls = tls == null ? null : tls.files();
     });
     try (OneServerClient client = new OneServerClient(settings, RawEnd.addressOf(b))) {
       return client.request(Bytes.EMPTY, LONG).join().toUtf8();
@@ -303,7 +303,7 @@ class TlsTest {
     BlockingQueue<String> events = new LinkedBlockingQueue<>();
     Tls ofStranger = new Authority().issue(directory.resolve("a"), "a");
     try (NettyTransport both = start(files.allowPlain());
-        NettyTransport a = Patient.transport(CLUSTER, A)
+        NettyTransport a = Untimed.transport(CLUSTER, A)
             .peer(B, RawEnd.addressOf(both))
             .nameResolver(host -> {
               events.add("attempt");
@@ -332,7 +332,7 @@ class TlsTest {
 
   private static OneServerClient client(NettyTransport server, @Nullable Tls tls) {
     NetworkSettings settings =
-        Patient.settings(CLUSTER, patient -> patient.tls = tls == null ? null : tls.files());
+        Untimed.settings(CLUSTER, builder -> builder.tls = tls == null ? null : tls.files());
     return new OneServerClient(settings, RawEnd.addressOf(server));
   }
 

@@ -114,7 +114,7 @@ class BackupDownloadTest {
       CompletableFuture<Backup> backup = client.backup(directory.resolve("backup"));
       answer(servers.b, description(5));
       answer(servers.b, Bytes.utf8("sta"));
-      servers.b.next().answer(Outcome.TRY_AGAIN); // Without retries, this ends the patience.
+      servers.b.next().answer(Outcome.TRY_AGAIN); // Without retries, this ends the attempts.
       answer(servers.b, Bytes.utf8("r!"));
 
       answer(servers.c, description(9));

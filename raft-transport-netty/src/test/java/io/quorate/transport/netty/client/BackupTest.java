@@ -27,7 +27,7 @@ import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.RaftClient;
 import io.quorate.transport.netty.fixtures.FreePorts;
-import io.quorate.transport.netty.fixtures.Patient;
+import io.quorate.transport.netty.fixtures.Untimed;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -227,7 +227,7 @@ class BackupTest {
     NodeId server = B;
     try (RaftClient<Long, Long> client = client();
         OneServerClient slow = new OneServerClient(
-            Patient.settings("cluster"), NodeAddress.of(requireNonNull(seeds.get(server))))) {
+            Untimed.settings("cluster"), NodeAddress.of(requireNonNull(seeds.get(server))))) {
       client.propose(1L).join();
       Backup backup = Backup.read(
           new ByteArrayInputStream(ask(slow, new BeginBackup(server)).content().toByteArray()));
@@ -284,7 +284,7 @@ class BackupTest {
     Chain chain = new Chain(applied);
     states.put(id, chain);
     return RaftNode.builder(chain, Codec.int64())
-        .transport(Patient.transport("cluster", id)
+        .transport(Untimed.transport("cluster", id)
             .listen(requireNonNull(seeds.get(id)))
             .build())
         .dataDirectory(directory.resolve(data).resolve(id.value()))

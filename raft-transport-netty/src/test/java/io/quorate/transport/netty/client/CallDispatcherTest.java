@@ -24,9 +24,9 @@ import io.quorate.model.NodeId;
 import io.quorate.session.SessionLimits;
 import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.RaftClient;
-import io.quorate.transport.netty.fixtures.Patient;
 import io.quorate.transport.netty.fixtures.RequestReceiver;
 import io.quorate.transport.netty.fixtures.Samples;
+import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.handshake.RawEnd;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -62,7 +62,7 @@ class CallDispatcherTest {
   void start() throws IOException {
     for (NodeId id : List.of(A, NodeId.of("b"), C)) {
       NettyTransport server =
-          Patient.transport("cluster", id).listen("127.0.0.1:0").build();
+          Untimed.transport("cluster", id).listen("127.0.0.1:0").build();
       server.start(RequestReceiver.of((bytes, role, responder) -> {
         ClientRequest request = ClientRequest.fromBytes(bytes);
         received.add(new Received(id, request));

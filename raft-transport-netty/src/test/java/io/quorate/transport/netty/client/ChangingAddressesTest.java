@@ -13,7 +13,7 @@ import io.quorate.memory.MemoryLogStorage;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.Resolving;
-import io.quorate.transport.netty.fixtures.Patient;
+import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.loopback.LoopbackPorts;
 import io.quorate.transport.netty.settings.NameResolver;
 import java.io.IOException;
@@ -66,7 +66,7 @@ class ChangingAddressesTest {
   private RaftNode.Builder<String, String> node(String label, String id, String host) {
     return RaftNode.<String, String>builder(entry -> label, Codec.utf8())
         .clients(Codec.utf8())
-        .transport(Resolving.with(resolver(dns), Patient.transport("cluster", NodeId.of(id)))
+        .transport(Resolving.with(resolver(dns), Untimed.transport("cluster", NodeId.of(id)))
             .listen(host + ":" + port)
             .build());
   }
@@ -91,10 +91,10 @@ class ChangingAddressesTest {
         .start());
   }
 
-  private PatientClient client(List<String> given, Duration dnsCache) {
-    return new PatientClient(
+  private UntimedClient client(List<String> given, Duration dnsCache) {
+    return new UntimedClient(
         given.stream().map(this::nameOf).toList(),
-        Patient.settings("cluster", settings -> settings.nameResolver = resolver(cache)),
+        Untimed.settings("cluster", settings -> settings.nameResolver = resolver(cache)),
         dnsCache);
   }
 
@@ -105,7 +105,7 @@ class ChangingAddressesTest {
       start(id, "127.0.0.1" + IDS.indexOf(id), IDS);
     }
     own.values().forEach(node -> node.propose("ready").join());
-    try (PatientClient client = client(IDS, Patient.NEVER)) {
+    try (UntimedClient client = client(IDS, Untimed.NEVER)) {
       for (String id : IDS) {
         assertThat(client.propose("x").join().result()).isEqualTo("own");
         requireNonNull(own.get(id)).close();
@@ -128,12 +128,12 @@ class ChangingAddressesTest {
   void adoptsAnotherClusterAtANameOnlyAfterTheTimeOfTheCache() throws IOException {
     List<String> only = List.of("a");
     start("a", "127.0.0.10", only);
-    try (PatientClient cached = client(only, Patient.NEVER);
-        PatientClient expired = client(only, Duration.ofMillis(100))) {
+    try (UntimedClient cached = client(only, Untimed.NEVER);
+        UntimedClient expired = client(only, Duration.ofMillis(100))) {
       cached.propose("x").join();
       expired.propose("x").join();
       Steady.close(own.values());
-      for (PatientClient client : List.of(cached, expired)) {
+      for (UntimedClient client : List.of(cached, expired)) {
         Await.until(
             () -> client.<Boolean>ask(servers -> !servers.link(nameOf("a")).isConnected()));
       }

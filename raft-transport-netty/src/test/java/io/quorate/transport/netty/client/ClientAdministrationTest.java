@@ -22,7 +22,7 @@ import io.quorate.transport.netty.RaftClient;
 import io.quorate.transport.netty.client.CounterCluster.Counter;
 import io.quorate.transport.netty.fixtures.Authority;
 import io.quorate.transport.netty.fixtures.FreePorts;
-import io.quorate.transport.netty.fixtures.Patient;
+import io.quorate.transport.netty.fixtures.Untimed;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -116,7 +116,7 @@ class ClientAdministrationTest {
   @DisplayName("a client soon leaves a server that waits to be added, and one that was removed")
   void leavesServersWithoutCluster() throws IOException {
     // A server that kept a request until its own timeout would keep it for ever.
-    cluster.config = cluster.config.toBuilder().requestTimeout(Patient.NEVER).build();
+    cluster.config = cluster.config.toBuilder().requestTimeout(Untimed.NEVER).build();
     cluster.start();
     NodeId removed = cluster.leader().id();
     List<RaftNode<Long, Long>> members = cluster.nodes.values().stream()
@@ -183,7 +183,7 @@ class ClientAdministrationTest {
     cluster.nodes.put(
         a,
         RaftNode.builder(new Counter(), Codec.int64())
-            .transport(Patient.transport("cluster", a)
+            .transport(Untimed.transport("cluster", a)
                 .listen(requireNonNull(cluster.addresses.get(a)))
                 .build())
             .storage(MemoryLogStorage.create())

@@ -13,7 +13,7 @@ import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.fixtures.LeaksFail;
-import io.quorate.transport.netty.fixtures.Patient;
+import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.handshake.Dialer;
 import io.quorate.transport.netty.handshake.RawEnd;
 import io.quorate.transport.netty.link.ClientLink;
@@ -64,7 +64,7 @@ class ClientLinkTest {
   @Test
   @DisplayName("a request ends even if there is no memory to send it")
   void withoutMemory() throws Exception {
-    NetworkSettings settings = Patient.settings("cluster");
+    NetworkSettings settings = Untimed.settings("cluster");
     Bootstrap bootstrap =
         network.bootstrap(settings).option(ChannelOption.ALLOCATOR, new SmallMemory());
     Dialer dialer = new Dialer(network, bootstrap, settings, Runnable::run, TlsLayer.NONE);

@@ -23,7 +23,7 @@ import io.quorate.transport.netty.RaftClient;
 import io.quorate.transport.netty.Tls;
 import io.quorate.transport.netty.TransportListener;
 import io.quorate.transport.netty.fixtures.FreePorts;
-import io.quorate.transport.netty.fixtures.Patient;
+import io.quorate.transport.netty.fixtures.Untimed;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -132,7 +132,7 @@ final class CounterCluster implements AutoCloseable {
     nodes.put(
         id,
         RaftNode.builder(new Counter(), Codec.int64())
-            .transport(Patient.transport("cluster", id).listen(address).tls(tls).build())
+            .transport(Untimed.transport("cluster", id).listen(address).tls(tls).build())
             .storage(MemoryLogStorage.create())
             .config(Steady.ALONE)
             .clients(Codec.int64())
@@ -159,7 +159,7 @@ final class CounterCluster implements AutoCloseable {
       builder.keys(Codec.int64(), Duration.ofHours(1), maxKeys);
     }
     return builder
-        .transport(Patient.transport("cluster", self)
+        .transport(Untimed.transport("cluster", self)
             .listen(requireNonNull(addresses.get(self)))
             .listener(new TransportListener() {
               @Override

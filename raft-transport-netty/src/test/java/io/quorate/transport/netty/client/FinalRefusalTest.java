@@ -18,8 +18,8 @@ import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.RaftClient;
 import io.quorate.transport.netty.codec.Frame;
-import io.quorate.transport.netty.fixtures.Patient;
 import io.quorate.transport.netty.fixtures.RequestReceiver;
+import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.handshake.RawEnd;
 import io.quorate.transport.netty.loopback.LoopbackPorts;
 import java.io.IOException;
@@ -79,7 +79,7 @@ class FinalRefusalTest {
     AtomicInteger asked = new AtomicInteger();
     Bytes large = Bytes.wrap(new byte[Frame.MAX_BYTES + 1]);
     NettyTransport server =
-        Patient.transport("cluster", NodeId.of("a")).listen("127.0.0.1:0").build();
+        Untimed.transport("cluster", NodeId.of("a")).listen("127.0.0.1:0").build();
     open.add(server);
     server.start(RequestReceiver.of((bytes, role, responder) -> {
       if (ClientRequest.fromBytes(bytes).action() instanceof ClientRequest.Ask) {
@@ -109,9 +109,9 @@ class FinalRefusalTest {
       hosts.add(InetAddress.getByName(host));
     }
 
-    try (PatientClient client = new PatientClient(
+    try (UntimedClient client = new UntimedClient(
         List.of(new NodeAddress("all.test", port)),
-        Patient.settings("cluster", settings -> settings.nameResolver = name -> hosts))) {
+        Untimed.settings("cluster", settings -> settings.nameResolver = name -> hosts))) {
       assertThat(client.propose("x").join().result()).isEqualTo("x");
     }
   }
@@ -126,7 +126,7 @@ class FinalRefusalTest {
     NodeId self = NodeId.of("a");
     var node = RaftNode.<String, String>builder(entry -> entry.command(), Codec.utf8())
         .clients(Codec.utf8())
-        .transport(Patient.transport(cluster, self).listen(address).build())
+        .transport(Untimed.transport(cluster, self).listen(address).build())
         .storage(MemoryLogStorage.create());
     open.add((seeds.containsKey(self) ? node.bootstrap(seeds) : node.seeds(seeds)).start());
   }
@@ -134,7 +134,7 @@ class FinalRefusalTest {
   private RaftClient<String, String> client(String... servers) {
     RaftClient<String, String> client = RaftClient.builder("cluster", Codec.utf8(), Codec.utf8())
         .servers(servers)
-        .timeout(Patient.NEVER)
+        .timeout(Untimed.NEVER)
         .build();
     open.add(0, client);
     return client;

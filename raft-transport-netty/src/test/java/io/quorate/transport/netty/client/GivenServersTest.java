@@ -17,7 +17,7 @@ import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.RaftClient;
 import io.quorate.transport.netty.fixtures.FreePorts;
-import io.quorate.transport.netty.fixtures.Patient;
+import io.quorate.transport.netty.fixtures.Untimed;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +44,7 @@ class GivenServersTest {
   private String start(long... groups) throws IOException {
     String address = FreePorts.next().toString();
     RaftServer server = RaftServer.builder()
-        .transport(Patient.transport("cluster", A).listen(address).build())
+        .transport(Untimed.transport("cluster", A).listen(address).build())
         .storage(MemoryLogStorage.create())
         .config(Steady.ALONE)
         .start();
@@ -80,7 +80,7 @@ class GivenServersTest {
   void pagesForARelayAreSmall() throws IOException {
     NodeAddress address = NodeAddress.of(start(LongStream.range(0, 100).toArray()));
     var request = new ClientRequest(GroupId.FIRST, 10_000, new ClientRequest.ListGroupsOf(A, 100));
-    try (OneServerClient client = new OneServerClient(Patient.settings("cluster"), address)) {
+    try (OneServerClient client = new OneServerClient(Untimed.settings("cluster"), address)) {
       Await.until(() -> {
         var response = ClientResponse.fromBytes(
             client.request(request.content(), Await.LIMIT).join());

@@ -16,7 +16,7 @@ import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.RaftClient;
 import io.quorate.transport.netty.client.ScriptedServers.Mode;
 import io.quorate.transport.netty.fixtures.FreePorts;
-import io.quorate.transport.netty.fixtures.Patient;
+import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.route.ConnectionKeeper;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -43,14 +43,14 @@ class IdleClientTest {
 
   /** A client whose keeper runs only when the test says so. */
   private static final class Idle implements AutoCloseable {
-    final PatientClient client;
+    final UntimedClient client;
     final RequestSender first;
     final RequestSender second;
     private final ConnectionKeeper keeper;
     volatile boolean hasBacklog;
 
     Idle(List<NodeAddress> given) {
-      client = new PatientClient(given);
+      client = new UntimedClient(given);
       first = client.sender;
       second = first.withOwnLinks();
       keeper = new ConnectionKeeper(
@@ -241,7 +241,7 @@ class IdleClientTest {
     try (Idle idle = new Idle(addresses)) {
       for (var seed : seeds.entrySet()) {
         Transport real =
-            Patient.transport("cluster", seed.getKey()).listen(seed.getValue()).build();
+            Untimed.transport("cluster", seed.getKey()).listen(seed.getValue()).build();
         servers.add(
             0,
             RaftServer.builder()

@@ -24,7 +24,7 @@ class LateAttemptTest {
 
   private final ScriptedServers servers = new ScriptedServers();
   private final NodeAddress leader = servers.addresses().get(0);
-  private final PatientClient client = new PatientClient(servers.addresses());
+  private final UntimedClient client = new UntimedClient(servers.addresses());
 
   LateAttemptTest() throws IOException {}
 

@@ -20,8 +20,8 @@ import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.RaftClient;
-import io.quorate.transport.netty.fixtures.Patient;
 import io.quorate.transport.netty.fixtures.RequestReceiver;
+import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.handshake.RawEnd;
 import java.io.IOException;
 import java.util.List;
@@ -47,7 +47,7 @@ class LeavingServerTest {
 
   private NettyTransport server(NodeId id) throws IOException {
     NettyTransport server =
-        Patient.transport("cluster", id).listen("127.0.0.1:0").build();
+        Untimed.transport("cluster", id).listen("127.0.0.1:0").build();
     server.start(RequestReceiver.of((bytes, role, responder) -> {
       if (ClientRequest.fromBytes(bytes).action() instanceof Status) {
         responder.accept(done(StatusFormat.write(report(id))));

@@ -15,7 +15,7 @@ import io.quorate.session.SessionCommand;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.RaftClient;
 import io.quorate.transport.netty.fixtures.FreePorts;
-import io.quorate.transport.netty.fixtures.Patient;
+import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.route.ClientServers;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -34,7 +34,7 @@ class LoadBalancerTest {
   void connectsAgainWhenItsServerHasNoLeader() throws Exception {
     try (ScriptedServers servers = new ScriptedServers();
         TcpProxy balancer = TcpProxy.to(servers.addresses().get(0).port());
-        PatientClient client = new PatientClient(List.of(NodeAddress.of(balancer.address())))) {
+        UntimedClient client = new UntimedClient(List.of(NodeAddress.of(balancer.address())))) {
       assertThat(client.propose("first").join().result()).isEqualTo("a");
       servers.a.mode = ScriptedServers.Mode.SLOW;
       servers.a.leader = null;
@@ -78,13 +78,13 @@ class LoadBalancerTest {
         var node = RaftNode.<String, String>builder(entry -> entry.command(), Codec.utf8())
             .clients(Codec.utf8())
             .attribute("quorate.clients", "127.0.0.1:" + silent.getLocalPort())
-            .transport(Patient.transport("cluster", self).listen(address).build())
+            .transport(Untimed.transport("cluster", self).listen(address).build())
             .storage(MemoryLogStorage.create())
             .config(Steady.ALONE)
             .seeds(Map.of(self, address.toString()))
             .start();
         TcpProxy balancer = TcpProxy.to(address.port());
-        PatientClient client = new PatientClient(List.of(NodeAddress.of(balancer.address())))) {
+        UntimedClient client = new UntimedClient(List.of(NodeAddress.of(balancer.address())))) {
       node.propose("ready").join();
       Await.until(() -> !node.status().configuration().member(self).attributes().isEmpty());
       client.propose("first").join();

@@ -12,8 +12,8 @@ import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.RaftClient;
-import io.quorate.transport.netty.fixtures.Patient;
 import io.quorate.transport.netty.fixtures.RequestReceiver;
+import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.handshake.RawEnd;
 import java.io.IOException;
 import java.time.Duration;
@@ -30,7 +30,7 @@ class LostResultTest {
 
   private NettyTransport server(String name) throws IOException {
     NettyTransport server =
-        Patient.transport("cluster", NodeId.of(name)).listen("127.0.0.1:0").build();
+        Untimed.transport("cluster", NodeId.of(name)).listen("127.0.0.1:0").build();
     server.start(RequestReceiver.of((bytes, role, responder) -> {
       ClientRequest.Action action = ClientRequest.fromBytes(bytes).action();
       boolean isLost = action instanceof ClientRequest.Propose && lost.getAndDecrement() > 0;

@@ -26,8 +26,8 @@ import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.codec.Wire;
 import io.quorate.transport.netty.connection.RefusalFrames;
 import io.quorate.transport.netty.fixtures.LeaksFail;
-import io.quorate.transport.netty.fixtures.Patient;
 import io.quorate.transport.netty.fixtures.Recorder;
+import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.handshake.Dialer;
 import io.quorate.transport.netty.handshake.RawEnd;
 import io.quorate.transport.netty.link.ClientLink;
@@ -82,7 +82,7 @@ class OtherVersionsTest {
     Message heartbeat = new ServerHeartbeat(A, B, 1, List.of(), 0, 0, 0, 0);
     Message append = new AppendEntries(LogId.FIRST, A, B, 1, 1, EntryId.NONE, List.of(), 0, 0);
     try (ServerSocket server = RawEnd.listen();
-        NettyTransport a = Patient.transport(CLUSTER, A)
+        NettyTransport a = Untimed.transport(CLUSTER, A)
             .listen("127.0.0.1:0")
             .peer(B, RawEnd.addressOf(server))
             .listener(recorder)
@@ -162,7 +162,7 @@ class OtherVersionsTest {
         FirstReleaseHello.newBuilder().setMaxFrameBytes(1 << 20).build().toByteString();
     ByteString address = ByteString.copyFromUtf8("\112\003a:1"); // Field 9, with 3 bytes.
     try (NettyTransport b =
-        Patient.transport(CLUSTER, B).listen("127.0.0.1:0").listener(recorder).build()) {
+        Untimed.transport(CLUSTER, B).listen("127.0.0.1:0").listener(recorder).build()) {
       b.start(recorder);
       try (RawEnd end = RawEnd.connect(b.localAddress())) {
         end.send(FrameType.HELLO, Ping.parseFrom(start.concat(size).concat(address)));
@@ -203,7 +203,7 @@ class OtherVersionsTest {
 
   /** Lets a client send one request with each of these fields. */
   private List<FutureRequest> send(ServerSocket server, Fields... fields) {
-    NetworkSettings settings = Patient.settings(CLUSTER);
+    NetworkSettings settings = Untimed.settings(CLUSTER);
     Dialer dialer =
         new Dialer(network, network.bootstrap(settings), settings, Runnable::run, TlsLayer.NONE);
     ClientLink link =

@@ -34,7 +34,7 @@ class ParkedWatchesTest {
   private static final Codec<String> STANDING = new StandingWatch<>(Codec.utf8(), false);
 
   private final ScriptedServers servers = new ScriptedServers();
-  private final PatientClient client = new PatientClient(servers.addresses());
+  private final UntimedClient client = new UntimedClient(servers.addresses());
 
   ParkedWatchesTest() throws IOException {
     servers.a.mode = Mode.SLOW;

@@ -11,7 +11,7 @@ import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.client.ScriptedServers.Mode;
 import io.quorate.transport.netty.codec.FrameType;
-import io.quorate.transport.netty.fixtures.Patient;
+import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.handshake.RawEnd;
 import io.quorate.transport.netty.route.RouteFinder;
 import io.quorate.transport.netty.settings.NetworkSettings;
@@ -28,10 +28,10 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class ReconnectionTest {
   private static final NetworkSettings HASTY =
-      Patient.settings("cluster", settings -> settings.handshakeTimeout = Duration.ofSeconds(1));
+      Untimed.settings("cluster", settings -> settings.handshakeTimeout = Duration.ofSeconds(1));
 
   private static CompletableFuture<Bytes> ask(OneServerClient client) {
-    return client.request(Bytes.utf8("x"), Patient.NEVER);
+    return client.request(Bytes.utf8("x"), Untimed.NEVER);
   }
 
   /** Lets a request fail at the limit of its handshake, and returns the server's end of that. */
@@ -83,7 +83,7 @@ class ReconnectionTest {
   @Test
   void aSilentHandshakeEndsAtLast() throws IOException {
     var settings =
-        Patient.settings("cluster", each -> each.handshakeTimeout = Duration.ofMillis(200));
+        Untimed.settings("cluster", each -> each.handshakeTimeout = Duration.ofMillis(200));
     try (ServerSocket server = RawEnd.listen();
         OneServerClient client = new OneServerClient(settings, RawEnd.addressOf(server));
         RawEnd silent = outlast(client, server)) {
@@ -95,7 +95,7 @@ class ReconnectionTest {
   void aClientPausesAtAFullServerAndReturnsWhenThereIsRoom() throws IOException {
     try (ScriptedServers servers = new ScriptedServers(10);
         TcpProxy proxy = TcpProxy.to(servers.addresses().get(0).port());
-        PatientClient late = new PatientClient(List.of(NodeAddress.of(proxy.address())))) {
+        UntimedClient late = new UntimedClient(List.of(NodeAddress.of(proxy.address())))) {
       List<RawEnd> others = new ArrayList<>();
       while (others.size() < 8) {
         RawEnd other = RawEnd.connect(servers.a.transport.localAddress());
@@ -126,7 +126,7 @@ class ReconnectionTest {
   @Test
   void aLateRequestDialsOneOtherServerUntilThatOneCannotJudge() throws IOException {
     try (ScriptedServers servers = new ScriptedServers();
-        PatientClient client = new PatientClient(servers.addresses())) {
+        UntimedClient client = new UntimedClient(servers.addresses())) {
       // The client is connected to its judge, so that a cold handshake cannot make that one late.
       client
           .network
@@ -147,7 +147,7 @@ class ReconnectionTest {
   @Test
   void aSilentJudgeDoesNotTieTheClientToASilentServer() throws IOException {
     try (ScriptedServers servers = new ScriptedServers();
-        PatientClient client = new PatientClient(servers.addresses())) {
+        UntimedClient client = new UntimedClient(servers.addresses())) {
       servers.a.mode = Mode.SILENT;
       servers.b.mode = Mode.SILENT;
       servers.c.leader = servers.c.id;
@@ -159,7 +159,7 @@ class ReconnectionTest {
   @Test
   void aFailureDialsNoFurtherServerWhileTheCallsHaveOne() throws IOException {
     try (ScriptedServers servers = new ScriptedServers();
-        PatientClient client = new PatientClient(servers.addresses())) {
+        UntimedClient client = new UntimedClient(servers.addresses())) {
       List<NodeAddress> all = servers.addresses();
       List<NodeAddress> probed = new ArrayList<>();
       RouteFinder finder = client.ask(

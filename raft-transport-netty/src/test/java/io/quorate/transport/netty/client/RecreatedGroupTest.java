@@ -17,7 +17,7 @@ import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.RaftClient;
-import io.quorate.transport.netty.fixtures.Patient;
+import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.loopback.LoopbackPorts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -54,7 +54,7 @@ class RecreatedGroupTest {
   @Test
   void followsAtOnceAndRepeatedly() throws IOException {
     create("old", "abc");
-    try (PatientClient client = byName(port("a"))) {
+    try (UntimedClient client = byName(port("a"))) {
       assertThat(client.propose("x").join().result()).isEqualTo("old");
       for (String label : List.of("second", "third")) {
         awaitIdle(client);
@@ -69,8 +69,8 @@ class RecreatedGroupTest {
   void needsOnlyOneConnectionAndFollowsAfterTwoCreations() throws IOException {
     create("old", "abc");
     String leader = String.valueOf(node("a").status().leader());
-    try (var client = new PatientClient(List.of(NodeAddress.of(address(leader))));
-        PatientClient named = byName(port("a"))) {
+    try (var client = new UntimedClient(List.of(NodeAddress.of(address(leader))));
+        UntimedClient named = byName(port("a"))) {
       client.propose("x").join();
       awaitIdle(client);
       assertThat(client.<Long>ask(known -> known.all().stream()
@@ -91,7 +91,7 @@ class RecreatedGroupTest {
   @Test
   void waitsForTheCacheAtAnotherServerThatHasDeletedAGroupOfItsOwn() throws IOException {
     create("old", "a");
-    try (PatientClient client = byName(port("a"))) {
+    try (UntimedClient client = byName(port("a"))) {
       client.propose("x").join();
       stop("a");
       create("twin", "a");
@@ -104,7 +104,7 @@ class RecreatedGroupTest {
   void aMinorityOfTheVotersDecidesNothingEvenAtTwoAddresses() throws IOException {
     create("old", "abc");
     try (TcpProxy alias = TcpProxy.to(port("a"));
-        PatientClient client = byName(alias.port(), port("a"), port("b"), port("c"))) {
+        UntimedClient client = byName(alias.port(), port("a"), port("b"), port("c"))) {
       client.propose("x").join();
       awaitIdle(client);
       delete("abc");
@@ -115,7 +115,7 @@ class RecreatedGroupTest {
   @Test
   void staysWithAGroupThatHasMovedAwayFromItsVoters() throws IOException {
     create("old", "a");
-    try (PatientClient client = byName(port("a"), port("b"))) {
+    try (UntimedClient client = byName(port("a"), port("b"))) {
       client.propose("x").join();
       awaitIdle(client);
       nodes.put(
@@ -227,7 +227,7 @@ class RecreatedGroupTest {
     if (server == null) {
       server = RaftServer.builder()
           .transport(
-              Patient.transport("cluster", NodeId.of(id)).listen(address(id)).build())
+              Untimed.transport("cluster", NodeId.of(id)).listen(address(id)).build())
           .storage(MemoryLogStorage.create())
           .snapshots(MemorySnapshotStore.create())
           .config(Steady.CONFIG)
@@ -277,22 +277,22 @@ class RecreatedGroupTest {
   }
 
   /** Returns a client with names, whose DNS cache outlasts the test. */
-  private static PatientClient byName(Integer... ports) {
-    return new PatientClient(
+  private static UntimedClient byName(Integer... ports) {
+    return new UntimedClient(
         List.of(ports).stream()
             .map(port -> new NodeAddress("server.test", port))
             .toList(),
-        Patient.settings(
+        Untimed.settings(
             "cluster",
             settings -> settings.nameResolver = host -> List.of(InetAddress.getLoopbackAddress())));
   }
 
-  private static void awaitIdle(PatientClient client) {
+  private static void awaitIdle(UntimedClient client) {
     Await.until(() -> client.<Boolean>ask(
         known -> known.all().stream().allMatch(address -> known.link(address).isIdle())));
   }
 
-  private static void awaitRefusal(PatientClient client, String... words) {
+  private static void awaitRefusal(UntimedClient client, String... words) {
     awaitRefusal(() -> client.propose("x", BRIEF), words);
   }
 

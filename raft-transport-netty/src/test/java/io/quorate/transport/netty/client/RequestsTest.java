@@ -12,9 +12,9 @@ import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.codec.Frame;
 import io.quorate.transport.netty.fixtures.FreePorts;
 import io.quorate.transport.netty.fixtures.LeaksFail;
-import io.quorate.transport.netty.fixtures.Patient;
 import io.quorate.transport.netty.fixtures.RequestReceiver;
 import io.quorate.transport.netty.fixtures.Unprintable;
+import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.link.RequestFailedException;
 import io.quorate.transport.netty.link.RequestFailedException.Delivery;
 import io.quorate.wire.Envelope;
@@ -125,12 +125,12 @@ class RequestsTest {
     BlockingQueue<Consumer<Bytes>> responders = new LinkedBlockingQueue<>();
     serve((request, responder) -> responders.add(responder));
     OneServerClient client = client();
-    CompletableFuture<Bytes> patient = client.request(Bytes.EMPTY, LONG);
-    Consumer<Bytes> toPatient = responders.take();
-    CompletableFuture<Bytes> impatient = client.request(Bytes.EMPTY, Duration.ofMillis(50));
-    assertFails(impatient, Delivery.SENT, "has not answered in time");
-    toPatient.accept(Bytes.utf8("late"));
-    assertThat(get(patient)).isEqualTo(Bytes.utf8("late"));
+    CompletableFuture<Bytes> longTimeout = client.request(Bytes.EMPTY, LONG);
+    Consumer<Bytes> responder = responders.take();
+    CompletableFuture<Bytes> shortTimeout = client.request(Bytes.EMPTY, Duration.ofMillis(50));
+    assertFails(shortTimeout, Delivery.SENT, "has not answered in time");
+    responder.accept(Bytes.utf8("late"));
+    assertThat(get(longTimeout)).isEqualTo(Bytes.utf8("late"));
     // An answer after the deadline does no harm.
     responders.take().accept(Bytes.utf8("too late"));
     CompletableFuture<Bytes> next = client.request(Bytes.EMPTY, LONG);
@@ -171,7 +171,7 @@ class RequestsTest {
   @DisplayName("is refused by a server of another cluster")
   void isRefused() throws Exception {
     serve((request, responder) -> responder.accept(request));
-    OneServerClient client = track(new OneServerClient(Patient.settings("other"), address));
+    OneServerClient client = track(new OneServerClient(Untimed.settings("other"), address));
     assertThat(assertFails(client.request(Bytes.EMPTY, LONG), Delivery.REFUSED, "refused"))
         .hasMessageEndingWith("node a belongs to another cluster");
   }
@@ -223,7 +223,7 @@ class RequestsTest {
   /** Starts a server. The handler gets the content of each request, without the envelope. */
   private NettyTransport serve(BiConsumer<Bytes, Consumer<Bytes>> handler) throws IOException {
     NettyTransport server =
-        track(Patient.transport(CLUSTER, NodeId.of("a")).listen(address).build());
+        track(Untimed.transport(CLUSTER, NodeId.of("a")).listen(address).build());
     server.start(RequestReceiver.of((request, role, responder) ->
         handler.accept(Envelope.open(request, "a request").content(), responder)));
     return server;
@@ -235,7 +235,7 @@ class RequestsTest {
   }
 
   private OneServerClient client() {
-    return track(new OneServerClient(Patient.settings(CLUSTER), address));
+    return track(new OneServerClient(Untimed.settings(CLUSTER), address));
   }
 
   private <T extends AutoCloseable> T track(T closeable) {

@@ -20,8 +20,8 @@ import io.quorate.model.RaftRole;
 import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.RaftClient;
-import io.quorate.transport.netty.fixtures.Patient;
 import io.quorate.transport.netty.fixtures.RequestReceiver;
+import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.handshake.RawEnd;
 import java.io.IOException;
 import java.util.List;
@@ -75,7 +75,7 @@ final class ScriptedServers implements AutoCloseable {
 
     private Server(String name, int maxConnections) throws IOException {
       id = NodeId.of(name);
-      transport = Patient.transport("cluster", id)
+      transport = Untimed.transport("cluster", id)
           .listen("127.0.0.1:0")
           .maxConnections(maxConnections)
           .build();

@@ -21,12 +21,12 @@ class SessionOpenerTest {
   @Test
   void thePauseOfAnEarlierAttemptStartsNoFurtherOne() throws Exception {
     try (ScriptedServers servers = new ScriptedServers();
-        PatientClient client = new PatientClient(servers.addresses())) {
+        UntimedClient client = new UntimedClient(servers.addresses())) {
       servers.setAll(ScriptedServers.Mode.SILENT);
       client.sender.servers().link(servers.addresses().get(0)).close();
       CountingOwner owner = new CountingOwner(new SessionOpener(client.sender, client.timer));
       CommandCall<String> call = new CommandCall<>(
-          Bytes.EMPTY, Codec.utf8(), ClientCall.deadlineAfter(PatientClient.TIMEOUT));
+          Bytes.EMPTY, Codec.utf8(), ClientCall.deadlineAfter(UntimedClient.TIMEOUT));
 
       Runnable twoAttempts = () -> {
         owner.session.add(call); // fails at once on the closed link, and plans a short pause

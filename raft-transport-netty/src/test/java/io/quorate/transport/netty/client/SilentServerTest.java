@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 @Tag("slow")
 class SilentServerTest {
   private final ScriptedServers servers = new ScriptedServers();
-  private final PatientClient client = new PatientClient(servers.addresses());
+  private final UntimedClient client = new UntimedClient(servers.addresses());
 
   SilentServerTest() throws IOException {}
 
@@ -94,7 +94,7 @@ class SilentServerTest {
   void slow() throws InterruptedException {
     CompletableFuture<Applied<String>> command = proposeTo(Mode.SLOW);
     Held first = servers.a.next();
-    client.sweepAfter(PatientClient.TIMEOUT.dividedBy(2));
+    client.sweepAfter(UntimedClient.TIMEOUT.dividedBy(2));
     Held second = servers.b.next();
     assertThat(second.request().action()).isEqualTo(first.request().action());
     second.answer(Outcome.SESSION_ENDED);

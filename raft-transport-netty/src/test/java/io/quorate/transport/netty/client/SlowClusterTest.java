@@ -69,7 +69,7 @@ class SlowClusterTest {
   void theConnectionsOutlastThePausesBetweenLateRequestsAndThenEnd() throws IOException {
     Duration pause = Duration.ofSeconds(15);
     try (ScriptedServers servers = new ScriptedServers();
-        PatientClient client = new PatientClient(servers.addresses().subList(0, 2))) {
+        UntimedClient client = new UntimedClient(servers.addresses().subList(0, 2))) {
       NodeAddress other = servers.addresses().get(1);
       servers.a.mode = Mode.SLOW;
       var late = client.propose("x");
@@ -88,7 +88,7 @@ class SlowClusterTest {
     }
   }
 
-  private static boolean isConnectedAfter(Duration time, PatientClient client, NodeAddress server) {
+  private static boolean isConnectedAfter(Duration time, UntimedClient client, NodeAddress server) {
     ClientLink link = client.ask(known -> {
       known.disconnectUnused(0, System.nanoTime() + time.toNanos());
       return known.link(server);

@@ -10,9 +10,9 @@ import io.quorate.client.StatusFormat;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.RaftClient;
-import io.quorate.transport.netty.fixtures.Patient;
 import io.quorate.transport.netty.fixtures.RequestReceiver;
 import io.quorate.transport.netty.fixtures.Samples;
+import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.handshake.RawEnd;
 import java.io.IOException;
 import java.time.Duration;
@@ -39,8 +39,8 @@ class SlowSurvivorTest {
     ClientResponse leading =
         new ClientResponse(Outcome.DONE, 0, 0, StatusFormat.write(Samples.report(A)));
     try (NettyTransport server =
-            Patient.transport("cluster", A).listen("127.0.0.1:0").build();
-        NettyTransport other = Patient.transport("cluster", NodeId.of("b")).build()) {
+            Untimed.transport("cluster", A).listen("127.0.0.1:0").build();
+        NettyTransport other = Untimed.transport("cluster", NodeId.of("b")).build()) {
       server.start(RequestReceiver.of(
           (request, role, responder) -> late.execute(() -> responder.accept(leading.toBytes()))));
       other.start(

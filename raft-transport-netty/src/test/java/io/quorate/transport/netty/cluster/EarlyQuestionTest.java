@@ -15,7 +15,7 @@ import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.codec.Frame;
 import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.fixtures.LeaksFail;
-import io.quorate.transport.netty.fixtures.Patient;
+import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.fixtures.Recorder;
 import io.quorate.transport.netty.handshake.RawEnd;
 import io.quorate.transport.netty.proto.Challenge;
@@ -43,7 +43,7 @@ class EarlyQuestionTest {
   private static final ClusterNumber NUMBER = new ClusterNumber(1, 2);
 
   private final NettyTransport a =
-      Patient.transport(CLUSTER, A).listen("127.0.0.1:0").build();
+      Untimed.transport(CLUSTER, A).listen("127.0.0.1:0").build();
 
   @BeforeEach
   void start() throws IOException {
@@ -60,7 +60,7 @@ class EarlyQuestionTest {
   void answersEarlyQuestion() throws Exception {
     a.update(GroupId.FIRST, firstView(A));
     Recorder atC = new Recorder();
-    try (NettyTransport c = Patient.transport(CLUSTER, C)
+    try (NettyTransport c = Untimed.transport(CLUSTER, C)
         .listen("127.0.0.1:0")
         .peer(A, RawEnd.addressOf(a))
         .listener(atC)

@@ -9,8 +9,8 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.codec.Wire;
-import io.quorate.transport.netty.fixtures.Patient;
 import io.quorate.transport.netty.fixtures.RequestReceiver;
+import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.handshake.RawEnd;
 import io.quorate.transport.netty.proto.Ping;
 import io.quorate.transport.netty.proto.Welcome;
@@ -168,7 +168,7 @@ class KeepAliveTest {
   @Test
   @DisplayName("a server keeps an explicit deadAfter for a client, and tells it in the handshake")
   void explicitLimit() throws IOException {
-    try (var server = Patient.transport("cluster", NodeId.of("a"))
+    try (var server = Untimed.transport("cluster", NodeId.of("a"))
         .listen("127.0.0.1:0")
         .deadAfter(Duration.ofMillis(200))
         .build()) {

@@ -29,8 +29,8 @@ class DialDeadlineTest {
 
   @Test
   void aHugeTimeoutDoesNotOverflow() {
-    DialDeadline patient = new DialDeadline(Duration.ofSeconds(Long.MAX_VALUE));
-    patient.onResolved(3, 0);
-    assertThat(patient.hasPassed(DAYS.toNanos(1))).isFalse();
+    DialDeadline endless = new DialDeadline(Duration.ofSeconds(Long.MAX_VALUE));
+    endless.onResolved(3, 0);
+    assertThat(endless.hasPassed(DAYS.toNanos(1))).isFalse();
   }
 }

@@ -14,8 +14,8 @@ import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.connection.Connection;
 import io.quorate.transport.netty.connection.DialFailure;
 import io.quorate.transport.netty.fixtures.LeaksFail;
-import io.quorate.transport.netty.fixtures.Patient;
 import io.quorate.transport.netty.fixtures.Unprintable;
+import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.proto.Refusal;
 import io.quorate.transport.netty.settings.NameResolver;
 import io.quorate.transport.netty.settings.NetworkSettings;
@@ -44,7 +44,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(LeaksFail.class)
 class DialerTest {
   private final NetworkThread network = new NetworkThread("test");
-  private final NetworkSettings settings = Patient.settings("cluster");
+  private final NetworkSettings settings = Untimed.settings("cluster");
   private final BlockingQueue<String> outcomes = new LinkedBlockingQueue<>();
 
   @AfterEach
@@ -213,7 +213,7 @@ class DialerTest {
   private void dial(Bootstrap bootstrap, NameResolver names, Executor resolver, String address) {
 
     NetworkSettings resolving =
-        Patient.settings("cluster", patient -> patient.nameResolver = names);
+        Untimed.settings("cluster", builder -> builder.nameResolver = names);
     Dialer dialer = new Dialer(network, bootstrap, resolving, resolver, TlsLayer.NONE);
     network
         .loop()

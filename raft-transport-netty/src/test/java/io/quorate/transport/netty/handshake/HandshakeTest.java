@@ -10,8 +10,8 @@ import io.quorate.transport.netty.codec.Frame;
 import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.fixtures.FreePorts;
 import io.quorate.transport.netty.fixtures.LeaksFail;
-import io.quorate.transport.netty.fixtures.Patient;
 import io.quorate.transport.netty.fixtures.Recorder;
+import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.proto.Challenge;
 import io.quorate.transport.netty.proto.Hello;
 import io.quorate.transport.netty.proto.Lane;
@@ -43,7 +43,7 @@ class HandshakeTest {
 
   @BeforeEach
   void startB() throws IOException {
-    b = Patient.transport(CLUSTER, B)
+    b = Untimed.transport(CLUSTER, B)
         .listen("127.0.0.1:0")
         .clients("127.0.0.1:0")
         .peer(A, FreePorts.next())
@@ -176,7 +176,7 @@ class HandshakeTest {
   @DisplayName("closes a connection on which there is no handshake in time")
   void hangsUpOnSilence() throws Exception {
     try (NettyTransport c =
-        Patient.transport(CLUSTER, C).handshakeTimeout(SHORT).build()) {
+        Untimed.transport(CLUSTER, C).handshakeTimeout(SHORT).build()) {
       c.start(new Recorder());
       try (RawEnd silent = RawEnd.connect(c.localAddress())) {
         assertThat(silent.isClosedByOther()).isTrue();
@@ -207,7 +207,7 @@ class HandshakeTest {
   @DisplayName("tries again if nobody answers the handshake")
   void retriesAfterSilence() throws Exception {
     try (ServerSocket server = RawEnd.listen();
-        NettyTransport a = Patient.transport(CLUSTER, A)
+        NettyTransport a = Untimed.transport(CLUSTER, A)
             .peer(C, RawEnd.addressOf(server))
             .handshakeTimeout(SHORT)
             .build()) {
@@ -237,7 +237,7 @@ class HandshakeTest {
   private static NettyTransport connect(
       String cluster, NodeId self, NodeId sought, NodeAddress address, Recorder recorder)
       throws IOException {
-    NettyTransport transport = Patient.transport(cluster, self)
+    NettyTransport transport = Untimed.transport(cluster, self)
         .listen("127.0.0.1:0")
         .peer(sought, address)
         .listener(recorder)

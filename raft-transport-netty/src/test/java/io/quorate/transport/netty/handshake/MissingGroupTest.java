@@ -8,8 +8,8 @@ import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.RefusalReason;
 import io.quorate.transport.netty.connection.RefusalFrames;
-import io.quorate.transport.netty.fixtures.Patient;
 import io.quorate.transport.netty.fixtures.StoredLogs;
+import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.proto.Hello;
 import io.quorate.transport.netty.proto.Refusal;
 import java.io.IOException;
@@ -25,7 +25,7 @@ class MissingGroupTest {
 
   private static RefusalReason refusal(long group, int clusterHash) throws IOException {
     try (NettyTransport transport =
-        Patient.transport("cluster", B).listen("127.0.0.1:0").build()) {
+        Untimed.transport("cluster", B).listen("127.0.0.1:0").build()) {
       transport.start(new StoredLogs(Set.of(new GroupId(STORED))));
       Hello.Builder hello = RawEnd.hello("cluster", A, B);
       hello.getIntroductionBuilder().setGroup(group).setClusterHash(clusterHash);

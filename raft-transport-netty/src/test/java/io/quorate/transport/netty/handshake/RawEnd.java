@@ -24,7 +24,7 @@ import io.quorate.transport.netty.codec.Wire;
 import io.quorate.transport.netty.connection.DialFailure;
 import io.quorate.transport.netty.events.ConnectionEvents;
 import io.quorate.transport.netty.events.Reachability;
-import io.quorate.transport.netty.fixtures.Patient;
+import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.proto.Challenge;
 import io.quorate.transport.netty.proto.Hello;
 import io.quorate.transport.netty.proto.Lane;
@@ -143,7 +143,7 @@ public final class RawEnd implements Closeable {
     clusters.update(GroupId.FIRST, view);
     return new LocalEnd(
         view.self(),
-        Patient.settings(cluster),
+        Untimed.settings(cluster),
         new OwnAddress(null, new NodeAddress("127.0.0.1", 0)),
         clusters,
         new ConnectionEvents(

@@ -17,7 +17,7 @@ import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.fixtures.FreePorts;
-import io.quorate.transport.netty.fixtures.Patient;
+import io.quorate.transport.netty.fixtures.Untimed;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -57,7 +57,7 @@ class LargeCommandTest {
   }
 
   private RaftNode<Bytes, Integer> start(NodeId self, RaftConfig config) throws IOException {
-    NettyTransport transport = Patient.transport("cluster", self)
+    NettyTransport transport = Untimed.transport("cluster", self)
         .listen(requireNonNull(addresses.get(self)))
         .peers(addresses)
         .build();

@@ -17,7 +17,7 @@ import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.fixtures.FreePorts;
-import io.quorate.transport.netty.fixtures.Patient;
+import io.quorate.transport.netty.fixtures.Untimed;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -140,7 +140,7 @@ class MovedClusterTest {
 
   private RaftNode.Builder<String, Integer> builder(
       NodeId self, Map<NodeId, NodeAddress> peers, NodeAddress listen) throws IOException {
-    NettyTransport transport = Patient.transport("cluster", self)
+    NettyTransport transport = Untimed.transport("cluster", self)
         .listen(listen)
         .peers(peers)
         .advertise(listen.toString())

@@ -20,7 +20,7 @@ import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.RaftClient;
 import io.quorate.transport.netty.fixtures.Authority;
 import io.quorate.transport.netty.fixtures.FreePorts;
-import io.quorate.transport.netty.fixtures.Patient;
+import io.quorate.transport.netty.fixtures.Untimed;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,7 +51,7 @@ class NetworkHealthTest {
   private void start(NodeId self, Map<NodeId, NodeAddress> peers) throws IOException {
     NettyTransportBuilder builder = NettyTransport.builder("cluster", self)
         .listen(requireNonNull(peers.get(self)))
-        .handshakeTimeout(Patient.NEVER)
+        .handshakeTimeout(Untimed.NEVER)
         .deadAfter(Duration.ofMillis(500));
     peers.forEach(builder::peer);
     NettyTransport transport = builder.build();

@@ -12,8 +12,8 @@ import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.codec.Wire;
 import io.quorate.transport.netty.fixtures.LeaksFail;
-import io.quorate.transport.netty.fixtures.Patient;
 import io.quorate.transport.netty.fixtures.Recorder;
+import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.fixtures.Views;
 import io.quorate.transport.netty.handshake.RawEnd;
 import io.quorate.transport.netty.proto.Hello;
@@ -41,7 +41,7 @@ class AnswersTest {
 
   @BeforeEach
   void startB() throws IOException {
-    b = Patient.transport(CLUSTER, B)
+    b = Untimed.transport(CLUSTER, B)
         .listen("127.0.0.1:0")
         .listener(recorderOfB)
         .build();
@@ -57,7 +57,7 @@ class AnswersTest {
   @DisplayName("answers a server that is not a peer, also if that server listens on all addresses")
   void answersStranger() throws Exception {
     for (String listen : new String[] {"127.0.0.1:0", "0.0.0.0:0"}) {
-      try (NettyTransport a = Patient.transport(CLUSTER, A)
+      try (NettyTransport a = Untimed.transport(CLUSTER, A)
           .listen(listen)
           .peer(B, RawEnd.addressOf(b))
           .listener(recorderOfA)
@@ -97,7 +97,7 @@ class AnswersTest {
   @DisplayName("tells other servers the advertised address")
   void advertises() throws Exception {
     try (ServerSocket server = RawEnd.listen();
-        NettyTransport a = Patient.transport(CLUSTER, A)
+        NettyTransport a = Untimed.transport(CLUSTER, A)
             .listen("127.0.0.1:0")
             .advertise("a.example:7000")
             .peer(B, RawEnd.addressOf(server))

@@ -19,8 +19,8 @@ import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.codec.Wire;
 import io.quorate.transport.netty.fixtures.LeaksFail;
-import io.quorate.transport.netty.fixtures.Patient;
 import io.quorate.transport.netty.fixtures.Recorder;
+import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.fixtures.Views;
 import io.quorate.transport.netty.handshake.RawEnd;
 import io.quorate.transport.netty.proto.Hello;
@@ -55,7 +55,7 @@ class BulkLaneTest {
   @BeforeEach
   void connect() throws Exception {
     server = RawEnd.listen();
-    a = Patient.transport(CLUSTER, A)
+    a = Untimed.transport(CLUSTER, A)
         .listen("127.0.0.1:0")
         .peer(B, RawEnd.addressOf(server))
         .listener(recorderOfA)

@@ -10,7 +10,7 @@ import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.codec.FrameDecoder;
 import io.quorate.transport.netty.codec.FrameType;
-import io.quorate.transport.netty.fixtures.Patient;
+import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.handshake.RawEnd;
 import io.quorate.transport.netty.proto.Ping;
 import java.net.InetSocketAddress;
@@ -66,7 +66,7 @@ class BusyConnectionTest {
   @Test
   @DisplayName("the bytes of an incomplete frame are reported to the receiver and to their sender")
   void arriving() throws Exception {
-    try (NettyTransport a = Patient.transport(CLUSTER, A).build()) {
+    try (NettyTransport a = Untimed.transport(CLUSTER, A).build()) {
       a.start(receiver);
       NodeAddress address = RawEnd.addressOf(a);
       try (RawEnd b = RawEnd.connect(new InetSocketAddress(address.host(), address.port()))) {
@@ -93,7 +93,7 @@ class BusyConnectionTest {
   void delivered() throws Exception {
     try (ServerSocket server = RawEnd.listen();
         NettyTransport a =
-            Patient.transport(CLUSTER, A).peer(B, RawEnd.addressOf(server)).build()) {
+            Untimed.transport(CLUSTER, A).peer(B, RawEnd.addressOf(server)).build()) {
       a.start(receiver);
       try (RawEnd b = RawEnd.accept(server)) {
         assertThat(b.read().type()).isEqualTo(FrameType.HELLO);

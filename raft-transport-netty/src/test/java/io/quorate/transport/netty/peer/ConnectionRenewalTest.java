@@ -20,7 +20,7 @@ import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.codec.Wire;
 import io.quorate.transport.netty.fixtures.Authority;
 import io.quorate.transport.netty.fixtures.LeaksFail;
-import io.quorate.transport.netty.fixtures.Patient;
+import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.fixtures.Recorder;
 import io.quorate.transport.netty.handshake.RawEnd;
 import io.quorate.transport.netty.proto.Challenge;
@@ -121,7 +121,7 @@ class ConnectionRenewalTest {
   @DisplayName("the newer connection is read when the older one has ended or fallen silent")
   void newerConnectionWaits(boolean ends, boolean hasTls, @TempDir Path files) throws Exception {
     Authority authority = hasTls ? new Authority() : null;
-    var builder = Patient.transport(CLUSTER, A).listen("127.0.0.1:0");
+    var builder = Untimed.transport(CLUSTER, A).listen("127.0.0.1:0");
     if (hasTls) {
       builder.tls(authority.issue(files, A.value()));
     }
@@ -158,7 +158,7 @@ class ConnectionRenewalTest {
   private static final class Pair implements AutoCloseable {
     final Recorder atA = new Recorder();
     final Recorder atB = new Recorder();
-    final NettyTransport a = Patient.transport(CLUSTER, A).listen("127.0.0.1:0").build();
+    final NettyTransport a = Untimed.transport(CLUSTER, A).listen("127.0.0.1:0").build();
     final NettyTransport b;
     private final TcpProxy link;
 
@@ -166,7 +166,7 @@ class ConnectionRenewalTest {
       a.update(GroupId.FIRST, viewOf(A, ClusterNumber.UNKNOWN));
       a.start(atA);
       link = TcpProxy.to(a.localAddress().getPort()).roundTrip(Duration.ofMillis(100));
-      b = Patient.transport(CLUSTER, B)
+      b = Untimed.transport(CLUSTER, B)
           .listen("127.0.0.1:0")
           .peer(A, link.address())
           .listener(atB)

@@ -12,8 +12,8 @@ import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.NettyTransportBuilder;
 import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.fixtures.LeaksFail;
-import io.quorate.transport.netty.fixtures.Patient;
 import io.quorate.transport.netty.fixtures.Recorder;
+import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.handshake.RawEnd;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -76,7 +76,7 @@ class LargeEntriesTest {
   }
 
   private NettyTransport connect(List<NodeId> nodes) throws IOException {
-    NettyTransportBuilder builder = Patient.transport(CLUSTER, A).listen("127.0.0.1:0");
+    NettyTransportBuilder builder = Untimed.transport(CLUSTER, A).listen("127.0.0.1:0");
     Map<NodeId, ServerSocket> servers = new HashMap<>();
     for (NodeId node : nodes) {
       ServerSocket server = RawEnd.listen();

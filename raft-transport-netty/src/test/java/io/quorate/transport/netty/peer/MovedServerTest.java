@@ -17,8 +17,8 @@ import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.fixtures.FreePorts;
 import io.quorate.transport.netty.fixtures.LeaksFail;
-import io.quorate.transport.netty.fixtures.Patient;
 import io.quorate.transport.netty.fixtures.Recorder;
+import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.handshake.RawEnd;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -52,7 +52,7 @@ class MovedServerTest {
   }
 
   private NettyTransport startA(NodeAddress addressOfB) throws IOException {
-    NettyTransport a = Patient.transport("cluster", A)
+    NettyTransport a = Untimed.transport("cluster", A)
         .listen("127.0.0.1:0")
         .listener(recorderOfA)
         .build();
@@ -70,7 +70,7 @@ class MovedServerTest {
   }
 
   private NettyTransport startB(NodeAddress listen, String addressOfA) throws IOException {
-    NettyTransport b = Patient.transport("cluster", B).listen(listen).build();
+    NettyTransport b = Untimed.transport("cluster", B).listen(listen).build();
 
     b.update(GroupId.FIRST, view(B, Map.of(A, addressOfA, B, "")));
     b.start(recorderOfB);

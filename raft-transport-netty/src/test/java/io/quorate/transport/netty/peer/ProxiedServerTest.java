@@ -22,8 +22,8 @@ import io.quorate.transport.netty.TransportListener;
 import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.fixtures.FreePorts;
 import io.quorate.transport.netty.fixtures.LeaksFail;
-import io.quorate.transport.netty.fixtures.Patient;
 import io.quorate.transport.netty.fixtures.Recorder;
+import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.handshake.RawEnd;
 import io.quorate.transport.netty.loopback.LoopbackPorts;
 import java.io.ByteArrayOutputStream;
@@ -98,14 +98,14 @@ class ProxiedServerTest {
       }
     };
     return start(
-        Patient.transport("cluster", A).listen(addressOfA).listener(listener).deadAfter(deadAfter),
+        Untimed.transport("cluster", A).listen(addressOfA).listener(listener).deadAfter(deadAfter),
         new Recorder());
   }
 
   private NettyTransport startB() throws IOException, InterruptedException {
     Recorder events = new Recorder();
     NettyTransport b =
-        start(Patient.transport("cluster", B).listen(ownAddress).listener(events), recorderOfB);
+        start(Untimed.transport("cluster", B).listen(ownAddress).listener(events), recorderOfB);
     assertThat(events.nextEvent()).isEqualTo("connected a");
     return b;
   }
@@ -126,7 +126,7 @@ class ProxiedServerTest {
   @Test
   @DisplayName("messages pass the proxy, also after restarts of the server")
   void keepsToProxy() throws Exception {
-    NettyTransport a = startA(Patient.NEVER);
+    NettyTransport a = startA(Untimed.NEVER);
     proxy.roundTrip(Duration.ofMillis(20));
     for (int start = 0; start < 3; start++) {
       used.clear();
@@ -145,7 +145,7 @@ class ProxiedServerTest {
   @ValueSource(strings = {"refuses", "hangs up", "is silent"})
   @DisplayName("the announced address serves only while the proxy fails")
   void returnsToProxy(String fault) throws Exception {
-    NettyTransport a = startA(Patient.NEVER);
+    NettyTransport a = startA(Untimed.NEVER);
     startB();
     awaitUse(configured);
 
@@ -170,7 +170,7 @@ class ProxiedServerTest {
   @DisplayName("parts of snapshots also take the announced address, and return to the proxy")
   void bulkLane() throws Exception {
     proxy.set(TcpProxy.State.CUT);
-    NettyTransport a = startA(Patient.NEVER);
+    NettyTransport a = startA(Untimed.NEVER);
     startB();
     awaitUse(ownAddress);
     Message chunk = BulkLaneTest.chunk(0, BYTES);
@@ -188,7 +188,7 @@ class ProxiedServerTest {
   @DisplayName("a link returns to the proxy also from an address that the application has given")
   void returnsFromGivenAddress() throws Exception {
     proxy.set(TcpProxy.State.CUT);
-    startA(Patient.NEVER).setPeers(Map.of(B, ownAddress));
+    startA(Untimed.NEVER).setPeers(Map.of(B, ownAddress));
     startB();
     awaitUse(ownAddress);
 
@@ -200,12 +200,12 @@ class ProxiedServerTest {
   @DisplayName("an empty server at the old address gets no secret while the member runs elsewhere")
   void emptyTwin() throws Exception {
     proxy.target();
-    startA(Patient.NEVER);
+    startA(Untimed.NEVER);
     NettyTransport member = startB();
     awaitUse(ownAddress);
     CompletableFuture<ClusterNumber> told = new CompletableFuture<>();
     NettyTransport twin =
-        Patient.transport("cluster", B).peer(A, "" + addressOfA).build();
+        Untimed.transport("cluster", B).peer(A, "" + addressOfA).build();
     transports.add(twin);
     twin.update(
         GroupId.FIRST, new ClusterView(B, ClusterNumber.UNKNOWN, 7, ClusterConfiguration.EMPTY));
@@ -233,9 +233,9 @@ class ProxiedServerTest {
   void privateAddress() throws Exception {
     try (ServerSocket silent = RawEnd.listen()) {
       proxy.set(TcpProxy.State.CUT);
-      NettyTransport a = startA(Patient.NEVER);
+      NettyTransport a = startA(Untimed.NEVER);
       String announced = RawEnd.addressOf(silent).toString();
-      start(Patient.transport("cluster", B).listen(ownAddress).advertise(announced), recorderOfB);
+      start(Untimed.transport("cluster", B).listen(ownAddress).advertise(announced), recorderOfB);
 
       try (RawEnd waiting = RawEnd.accept(silent)) {
         assertThat(waiting.read().type()).isEqualTo(FrameType.HELLO);
@@ -259,7 +259,7 @@ class ProxiedServerTest {
     Duration deadAfter = Duration.ofMillis(400);
     NettyTransport a = startA(deadAfter);
     start(
-        Patient.transport("cluster", B)
+        Untimed.transport("cluster", B)
             .listen(ownAddress)
             .advertise("" + announced)
             .deadAfter(deadAfter),
@@ -299,11 +299,11 @@ class ProxiedServerTest {
       "calls for a member that runs elsewhere do not hold an empty seed at its old address")
   void seedAtOldAddress() throws Exception {
     proxy.target();
-    startA(Patient.NEVER);
+    startA(Untimed.NEVER);
     NettyTransport member = startB();
     awaitUse(ownAddress);
     List<Message> holds = new CopyOnWriteArrayList<>();
-    NettyTransport seed = Patient.transport("cluster", B).build();
+    NettyTransport seed = Untimed.transport("cluster", B).build();
     transports.add(seed);
     var seeds = ClusterConfiguration.ofVoters(Map.of(B, proxy.address()));
     seed.update(GroupId.FIRST, new ClusterView(B, ClusterNumber.UNKNOWN, 7, seeds, true));

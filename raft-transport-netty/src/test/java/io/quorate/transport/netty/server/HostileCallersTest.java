@@ -17,8 +17,8 @@ import io.quorate.transport.netty.codec.Wire;
 import io.quorate.transport.netty.connection.Connection;
 import io.quorate.transport.netty.connection.KeepAlive;
 import io.quorate.transport.netty.fixtures.LeaksFail;
-import io.quorate.transport.netty.fixtures.Patient;
 import io.quorate.transport.netty.fixtures.Recorder;
+import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.handshake.RawEnd;
 import io.quorate.transport.netty.proto.Ping;
 import io.quorate.transport.netty.proto.Pong;
@@ -57,11 +57,11 @@ class HostileCallersTest {
 
   @BeforeEach
   void startB() throws IOException {
-    startB(Patient.NEVER);
+    startB(Untimed.NEVER);
   }
 
   private void startB(Duration deadAfter) throws IOException {
-    b = Patient.transport(CLUSTER, B)
+    b = Untimed.transport(CLUSTER, B)
         .maxConnections(MAX_CONNECTIONS)
         .deadAfter(deadAfter)
         .listener(recorder)
@@ -132,7 +132,7 @@ class HostileCallersTest {
       end();
     }
 
-    try (NettyTransport a = Patient.transport(CLUSTER, A)
+    try (NettyTransport a = Untimed.transport(CLUSTER, A)
         .peer(B, RawEnd.addressOf(b))
         .listener(recorder)
         .build()) {
@@ -186,7 +186,7 @@ class HostileCallersTest {
   @DisplayName("serves clients only at their own address, if there is one")
   void separatesClients() throws Exception {
     try (NettyTransport node =
-        Patient.transport(CLUSTER, A).clients("127.0.0.1:0").build()) {
+        Untimed.transport(CLUSTER, A).clients("127.0.0.1:0").build()) {
 
       node.start(message -> {});
       RawEnd atServers = RawEnd.connect(node.localAddress());

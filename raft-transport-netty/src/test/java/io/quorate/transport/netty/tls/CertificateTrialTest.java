@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.fixtures.Await;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.fixtures.Authority;
-import io.quorate.transport.netty.fixtures.Patient;
+import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.handshake.CertificateTrial;
 import io.quorate.transport.netty.handshake.Dialer;
 import io.quorate.transport.netty.handshake.RawEnd;
@@ -46,7 +46,7 @@ class CertificateTrialTest {
   }
 
   private static String trial(Path files, TlsServers servers) throws Exception {
-    var settings = Patient.settings("cluster");
+    var settings = Untimed.settings("cluster");
     var target = servers.all.get(0).transport();
     var threads = Threads.tls("test");
     NetworkThread network = new NetworkThread("test");

@@ -10,7 +10,7 @@ import io.quorate.model.Bytes;
 import io.quorate.transport.netty.Tls;
 import io.quorate.transport.netty.client.OneServerClient;
 import io.quorate.transport.netty.fixtures.Authority;
-import io.quorate.transport.netty.fixtures.Patient;
+import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.handshake.RawEnd;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -95,7 +95,7 @@ class PeerExpiryTest {
 
   private OneServerClient client(TlsServers servers) {
     OneServerClient client = new OneServerClient(
-        Patient.settings(
+        Untimed.settings(
             "cluster", settings -> settings.tls = Authority.filesIn(root.resolve("client"))),
         RawEnd.addressOf(servers.all.get(0).transport()));
     opened.add(client);

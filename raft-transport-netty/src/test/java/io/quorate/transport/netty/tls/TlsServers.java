@@ -11,8 +11,8 @@ import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.Resolving;
 import io.quorate.transport.netty.Tls;
 import io.quorate.transport.netty.fixtures.Messages;
-import io.quorate.transport.netty.fixtures.Patient;
 import io.quorate.transport.netty.fixtures.Recorder;
+import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.handshake.RawEnd;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -57,7 +57,7 @@ final class TlsServers implements AutoCloseable {
               dials.incrementAndGet();
               return List.of(InetAddress.getByName(host));
             },
-            Patient.transport("cluster", NodeId.of(name)))
+            Untimed.transport("cluster", NodeId.of(name)))
         .listen("127.0.0.1:0")
         .listener(recorder)
         .tls(tls)

@@ -6,7 +6,7 @@ import io.quorate.Codec;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.transport.netty.NodeAddress;
-import io.quorate.transport.netty.fixtures.Patient;
+import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.handshake.Dialer;
 import io.quorate.transport.netty.link.ClientLink;
 import io.quorate.transport.netty.route.ClientServers;
@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** A client whose timeouts are so long that none passes unless the test says so. */
-final class PatientClient implements AutoCloseable {
+final class UntimedClient implements AutoCloseable {
   /** Timeout of a command, and time for one attempt. */
   static final Duration TIMEOUT = Duration.ofHours(1);
 
@@ -31,15 +31,15 @@ final class PatientClient implements AutoCloseable {
   private final ClientServers servers;
   private final CallDispatcher dispatcher;
 
-  PatientClient(List<NodeAddress> addresses) {
-    this(addresses, Patient.settings("cluster"));
+  UntimedClient(List<NodeAddress> addresses) {
+    this(addresses, Untimed.settings("cluster"));
   }
 
-  PatientClient(List<NodeAddress> addresses, NetworkSettings settings) {
+  UntimedClient(List<NodeAddress> addresses, NetworkSettings settings) {
     this(addresses, settings, TIMEOUT);
   }
 
-  PatientClient(List<NodeAddress> addresses, NetworkSettings settings, Duration dnsCache) {
+  UntimedClient(List<NodeAddress> addresses, NetworkSettings settings, Duration dnsCache) {
     IdentityGuard guard =
         new IdentityGuard(addresses, GroupId.FIRST, timer, dnsCache.toNanos(), null);
     Dialer dialer =
