@@ -87,7 +87,7 @@ final class DigestLocalStatus {
       return;
     }
     if (next.blame() != ruling.blame()) {
-      state.outbox.add(new Effect.BlameChanged(next.blame()));
+      state.outbox.add(new Effect.DivergenceChanged(next.blame()));
     }
     ruling = next;
     if (!next.blames()) {

@@ -155,9 +155,9 @@ final class EffectHandler<C, R> {
       observer.on(new NodeEvent.DiskLost(lost.member()));
     } else if (effect instanceof Effect.StateDiffers differs) {
       observer.on(new NodeEvent.StateDiffers(differs.follower(), differs.difference()));
-    } else if (effect instanceof Effect.BlameChanged changed) {
+    } else if (effect instanceof Effect.DivergenceChanged changed) {
       parts.digests.writer().onDivergenceChanged();
-      logDivergence(changed.blame());
+      logDivergence(changed.reason());
     } else if (effect instanceof Effect.SendCheck check) {
       if (parts.server.memberFeatures.isUnderstood(check.message())
           && parts.server.waits.admits(check.message(), parts.node.workers().nanoTime())) {
@@ -253,12 +253,12 @@ final class EffectHandler<C, R> {
     parts.reads.onHandedOut(index);
   }
 
-  private void logDivergence(Blame blame) {
+  private void logDivergence(Blame reason) {
     NodeId self = coreHandle.status().self();
-    if (blame == Blame.NONE) {
+    if (reason == Blame.NONE) {
       LOG.info("{}/{}: a majority agrees with its state again", self, coreHandle.id());
     } else {
-      LOG.error("{}/{}: {}", self, coreHandle.id(), DivergenceFindings.ofSelf(self, blame));
+      LOG.error("{}/{}: {}", self, coreHandle.id(), DivergenceFindings.ofSelf(self, reason));
     }
   }
 

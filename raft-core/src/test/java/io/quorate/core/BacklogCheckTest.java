@@ -276,8 +276,8 @@ class BacklogCheckTest {
   }
 
   @Test
-  @DisplayName("a blamed leader does not count itself among the voters that can serve")
-  void blamedLeader() {
+  @DisplayName("a diverged leader does not count itself among the voters that can serve")
+  void divergedLeader() {
     report(B, 900);
     lead();
     apply(500, T);

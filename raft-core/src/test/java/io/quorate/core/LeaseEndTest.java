@@ -81,8 +81,8 @@ class LeaseEndTest {
   }
 
   @Test
-  @DisplayName("a leader whose state is blamed has no lease")
-  void blamed() {
+  @DisplayName("a leader whose state has diverged has no lease")
+  void diverged() {
     Server leader = leader(true);
     promise(leader, B, 0);
     assertThat(leader.core.leaseEnd()).isPositive();

@@ -286,7 +286,7 @@ class ThriftTest {
   }
 
   @Test
-  void aBlamedFollowerReplacesNobody() {
+  void aDivergedFollowerReplacesNobody() {
     leader.step(new Input.Digested(new StateDigest(last(), 7)));
     reportDigest(B, 8);
     reportDigest(C, 7);

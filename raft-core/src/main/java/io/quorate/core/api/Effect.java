@@ -185,7 +185,7 @@ public sealed interface Effect {
   record StateDiffers(NodeId follower, StateDifference difference) implements Effect {}
 
   /** The state of this server counts as wrong for this reason now, or does not any more. */
-  record BlameChanged(StateCheck.Blame blame) implements Effect {}
+  record DivergenceChanged(StateCheck.Blame reason) implements Effect {}
 
   /** Send this message if its receiver is known to understand it, or else drop it. */
   record SendCheck(ExtensionMessage message) implements Effect {}

@@ -37,9 +37,9 @@ public final class DigestMajority {
   /**
    * A server whose digest at the index is known.
    *
-   * @param blame mark as diverged from earlier rulings
+   * @param divergence why earlier rulings have marked it as diverged
    */
-  public record Case(StateDigest digest, boolean isVoter, History history, Blame blame) {}
+  public record Case(StateDigest digest, boolean isVoter, History history, Blame divergence) {}
 
   private final List<Case> cases;
   private final @Nullable StateDigest ofMajority;
@@ -72,7 +72,8 @@ public final class DigestMajority {
     }
     if (server.history == History.RESTARTED
         && cases.stream().anyMatch(other -> isReference(other, server))) {
-      return new Ruling(server.digest, server.blame == Blame.NONE ? Blame.RESTARTED : server.blame);
+      return new Ruling(
+          server.digest, server.divergence == Blame.NONE ? Blame.RESTARTED : server.divergence);
     }
     return null;
   }
@@ -80,7 +81,7 @@ public final class DigestMajority {
   private static boolean isReference(Case other, Case restarted) {
     return other.isVoter
         && other.history == History.STEADY
-        && other.blame == Blame.NONE
+        && other.divergence == Blame.NONE
         && !other.digest.equals(restarted.digest);
   }
 }

@@ -48,7 +48,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** The decision whose state is wrong, and its consequences in the core of server a. */
-class BlameTest {
+class DivergenceTest {
   private static final long RIGHT = 7;
   private static final long WRONG = 8;
   private static final ClusterConfiguration THREE = Server.voters(A, B, C);
@@ -71,8 +71,8 @@ class BlameTest {
     server = start(Server.storedLog(new HardState(1, null, 0), 1));
   }
 
-  private static Ruling ruling(long index, long value, Blame blame) {
-    return new Ruling(new StateDigest(index, value), blame);
+  private static Ruling ruling(long index, long value, Blame reason) {
+    return new Ruling(new StateDigest(index, value), reason);
   }
 
   private void take(long index, long value) {
@@ -103,8 +103,8 @@ class BlameTest {
     receive(from, new Report(Ruling.NONE, new StateDigest(index, value), hasRestarted));
   }
 
-  private void verdict(long index, long value, Blame blame) {
-    receive(B, new Verdict(ruling(index, value, blame), 10, false, false));
+  private void verdict(long index, long value, Blame reason) {
+    receive(B, new Verdict(ruling(index, value, reason), 10, false, false));
   }
 
   private List<StateCheck> sentChecks() {
@@ -113,7 +113,7 @@ class BlameTest {
         .toList();
   }
 
-  private List<Blame> blames() {
+  private List<Blame> marks() {
     DigestVerdicts verdicts = server.core.verdicts();
     return List.of(
         verdicts.own(),
@@ -171,23 +171,23 @@ class BlameTest {
   }
 
   @Test
-  @DisplayName("the leader repeats the blame of a follower until a majority agrees with it again")
+  @DisplayName("the leader repeats the mark of a follower until a majority agrees with it again")
   void outvotedFollower() {
     leadWith(RIGHT, RIGHT, WRONG);
-    Verdict blamed = new Verdict(ruling(10, WRONG, OUTVOTED), 1, true, false);
-    assertThat(sentChecks()).containsExactly(blamed);
+    Verdict diverged = new Verdict(ruling(10, WRONG, OUTVOTED), 1, true, false);
+    assertThat(sentChecks()).containsExactly(diverged);
     answer(C, 10, WRONG);
     assertThat(sentChecks()).isEmpty();
     server.now += T / 10;
     answer(C, 10, WRONG);
-    assertThat(sentChecks()).containsExactly(blamed);
+    assertThat(sentChecks()).containsExactly(diverged);
 
     // The follower replays its log. An equal state before the difference proves nothing.
     take(5, 1);
     answer(C, 5, 1);
-    assertThat(blames()).containsExactly(NONE, NONE, OUTVOTED);
+    assertThat(marks()).containsExactly(NONE, NONE, OUTVOTED);
     answer(C, 10, RIGHT);
-    assertThat(blames()).containsExactly(NONE, NONE, NONE);
+    assertThat(marks()).containsExactly(NONE, NONE, NONE);
   }
 
   @Test
@@ -198,21 +198,21 @@ class BlameTest {
       take(index, WRONG);
       answer(B, index, RIGHT);
     }
-    assertThat(blames()).containsOnly(NONE);
+    assertThat(marks()).containsOnly(NONE);
     answer(C, 50, RIGHT);
-    assertThat(blames()).containsExactly(OUTVOTED, NONE, NONE);
+    assertThat(marks()).containsExactly(OUTVOTED, NONE, NONE);
     assertThat(server.core.verdicts().mayShare()).isFalse();
   }
 
   @Test
-  @DisplayName("three different states blame nobody, unless a server has restarted")
+  @DisplayName("three different states mark nobody, unless a server has restarted")
   void restartedFollower() {
     leadWith(1, 2, 3);
     report(B, 10, 2, false);
     report(C, 9, 3, true);
-    assertThat(blames()).containsOnly(NONE);
+    assertThat(marks()).containsOnly(NONE);
     report(C, 10, 3, true);
-    assertThat(blames()).containsExactly(NONE, NONE, RESTARTED);
+    assertThat(marks()).containsExactly(NONE, NONE, RESTARTED);
 
     // The ruling follows the digests, because a process accepts only one about a digest that it
     // has.
@@ -224,14 +224,14 @@ class BlameTest {
   }
 
   @Test
-  @DisplayName("a restarted leader blames itself only if a voter says that it has not restarted")
+  @DisplayName("a restarted leader marks itself only if a voter says that it has not restarted")
   void restartedLeader() {
     restart();
     leadWith(1, 2, 3);
     report(B, 10, 2, true);
-    assertThat(blames()).containsOnly(NONE);
+    assertThat(marks()).containsOnly(NONE);
     report(C, 10, 3, false);
-    assertThat(blames()).containsExactly(RESTARTED, RESTARTED, NONE);
+    assertThat(marks()).containsExactly(RESTARTED, RESTARTED, NONE);
   }
 
   @Test
@@ -241,7 +241,7 @@ class BlameTest {
         new ClusterConfiguration(List.of(A), List.of(), List.of(B, C), List.of());
     server = start(RecoveredLog.bootstrap(learners));
     leadWith(RIGHT, WRONG, WRONG);
-    assertThat(blames()).containsExactly(NONE, OUTVOTED, OUTVOTED);
+    assertThat(marks()).containsExactly(NONE, OUTVOTED, OUTVOTED);
 
     ClusterConfiguration witness = new ClusterConfiguration(
             List.of(A, B), List.of(), List.of(C), List.of())
@@ -250,11 +250,11 @@ class BlameTest {
     server.becomeLeader();
     take(10, RIGHT);
     answer(C, 10, WRONG);
-    assertThat(blames()).containsExactly(NONE, NONE, OUTVOTED);
+    assertThat(marks()).containsExactly(NONE, NONE, OUTVOTED);
   }
 
   @Test
-  @DisplayName("neither a learner, nor a blamed voter, nor an equal one counts against a restart")
+  @DisplayName("neither a learner, nor a diverged voter, nor an equal one counts against a restart")
   void references() {
     StateDigest own = new StateDigest(10, RIGHT);
     StateDigest other = new StateDigest(10, WRONG);
@@ -269,17 +269,17 @@ class BlameTest {
   }
 
   @Test
-  @DisplayName("a new leader takes over the blame that a follower reports, but no outdated one")
+  @DisplayName("a new leader takes over the mark that a follower reports, but no outdated one")
   void earlierLeader() {
     server.becomeLeader();
     Report report = new Report(ruling(10, WRONG, OUTVOTED), new StateDigest(10, WRONG), false);
     receive(C, report);
-    assertThat(blames()).containsExactly(NONE, NONE, OUTVOTED);
+    assertThat(marks()).containsExactly(NONE, NONE, OUTVOTED);
 
     take(20, RIGHT);
     answer(C, 20, RIGHT);
     receive(C, report);
-    assertThat(blames()).containsOnly(NONE);
+    assertThat(marks()).containsOnly(NONE);
   }
 
   @Test
@@ -297,7 +297,7 @@ class BlameTest {
 
   @Test
   @DisplayName(
-      "a follower reports a new digest at once if it is quiescent, which a blamed one is not")
+      "a follower reports a new digest at once if it is quiescent, which a diverged one is not")
   void quiescentFollower() {
     AppendEntries marked =
         new AppendEntries(LogId.FIRST, B, A, 1, 1, EntryId.NONE, List.of(), 0, 0, true);
@@ -391,19 +391,19 @@ class BlameTest {
     heartbeatOfB();
     take(5, 1);
     take(10, RIGHT);
-    Verdict blame = new Verdict(ruling(10, RIGHT, OUTVOTED), 10, true, true);
+    Verdict diverged = new Verdict(ruling(10, RIGHT, OUTVOTED), 10, true, true);
     verdict(10, WRONG, OUTVOTED);
-    receive(C, blame);
-    server.receive(blame.toMessage(LogId.FIRST, B, A, 2));
-    server.receive(blame.toMessage(
+    receive(C, diverged);
+    server.receive(diverged.toMessage(LogId.FIRST, B, A, 2));
+    server.receive(diverged.toMessage(
         new LogId(GroupId.FIRST, new Fork(5, new EntryId(2, 1))), B, A, 1));
     report(B, 10, WRONG, false);
-    assertThat(blames()).containsOnly(NONE);
+    assertThat(marks()).containsOnly(NONE);
 
-    receive(B, blame);
+    receive(B, diverged);
     verdict(5, 1, NONE);
-    assertThat(only(Effect.BlameChanged.class, server.settle()))
-        .containsExactly(new Effect.BlameChanged(OUTVOTED));
+    assertThat(only(Effect.DivergenceChanged.class, server.settle()))
+        .containsExactly(new Effect.DivergenceChanged(OUTVOTED));
   }
 
   @Test
@@ -411,16 +411,16 @@ class BlameTest {
   void badReports() {
     server.becomeLeader();
     report(NodeId.of("x"), 10, WRONG, true);
-    byte[] unknownBlame = new byte[40];
-    unknownBlame[16] = 9;
-    for (Bytes content : List.of(Bytes.EMPTY, Bytes.wrap(unknownBlame))) {
+    byte[] unknownReason = new byte[40];
+    unknownReason[16] = 9;
+    for (Bytes content : List.of(Bytes.EMPTY, Bytes.wrap(unknownReason))) {
       server.receive(new ExtensionMessage(LogId.FIRST, B, A, 1, StateCheck.REPORT, content));
     }
     assertThat(server.flush()).hasSize(2).allMatch(Effect.MessageIgnored.class::isInstance);
   }
 
   @Test
-  @DisplayName("a transfer goes to a blamed server only if an operator names it, and tells it so")
+  @DisplayName("a transfer goes to a diverged server only if an operator names it, and tells it so")
   void transfers() {
     leadWith(RIGHT, WRONG, RIGHT);
     assertThat(transfer(new Transfer(B, false, true))).containsExactly("the state of b differs");
@@ -480,8 +480,8 @@ class BlameTest {
   }
 
   @Test
-  @DisplayName("a transfer that waits ends when its target is blamed")
-  void blamedWhilePlanned() {
+  @DisplayName("a transfer that waits ends when its target is marked as diverged")
+  void divergedWhilePlanned() {
     server.becomeLeader();
     assertThat(transfer(new Transfer(B, false, true))).isEmpty();
     take(10, RIGHT);
@@ -491,7 +491,7 @@ class BlameTest {
   }
 
   @Test
-  @DisplayName("a blamed leader hands over after an election timeout, to a voter that answers")
+  @DisplayName("a diverged leader hands over after an election timeout, to a voter that answers")
   void handsOver() {
     leadWith(WRONG, RIGHT, RIGHT);
     assertThat(askedToCampaign()).isEmpty();
@@ -504,7 +504,7 @@ class BlameTest {
   }
 
   @Test
-  @DisplayName("a blamed leader stays and sends its snapshot only if an operator has named it")
+  @DisplayName("a diverged leader stays and sends its snapshot only if an operator has named it")
   void namedLeader() {
     server.becomeLeader();
     assertThat(transfer(new Transfer(A, true, true))).containsExactly("null");
@@ -527,7 +527,7 @@ class BlameTest {
 
   @Test
   @DisplayName(
-      "a blamed follower campaigns last, and is excused for the term for which it is named")
+      "a diverged follower campaigns last, and is excused for the term for which it is named")
   void namedFollower() {
     heartbeatOfB();
     take(10, WRONG);
