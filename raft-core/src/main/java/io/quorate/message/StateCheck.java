@@ -17,7 +17,7 @@ import io.quorate.wire.WireWriter;
  * <pre>
  *   report   ruling  newest digest (16)  restarted (1)  {@link Fields}
  *   verdict  ruling  last index (8)  asks (1)  named (1)  {@link Fields}
- *   ruling   digest (16)  code of the blame (1)
+ *   ruling   digest (16)  code of the reason (1)
  * </pre>
  *
  * @hidden
@@ -31,7 +31,7 @@ public sealed interface StateCheck {
   int VERDICT = ExtensionKinds.DIGEST_VERDICT;
 
   /**
-   * The reason why a state counts as wrong.
+   * The reason why a server is marked as diverged, so that its state counts as wrong.
    *
    * @hidden
    */
@@ -51,12 +51,12 @@ public sealed interface StateCheck {
     }
 
     private static Blame of(int code) {
-      for (Blame blame : values()) {
-        if (blame.code == code) {
-          return blame;
+      for (Blame reason : values()) {
+        if (reason.code == code) {
+          return reason;
         }
       }
-      throw new IllegalArgumentException("a server is blamed for the unknown reason " + code);
+      throw new IllegalArgumentException("a server has diverged for the unknown reason " + code);
     }
   }
 
@@ -72,7 +72,7 @@ public sealed interface StateCheck {
     /** The ruling about a state that was never compared. */
     public static final Ruling NONE = new Ruling(StateDigest.NONE, Blame.NONE);
 
-    /** Returns whether the state counts as wrong. */
+    /** Returns whether the server is marked as diverged. */
     public boolean blames() {
       return blame != Blame.NONE;
     }
