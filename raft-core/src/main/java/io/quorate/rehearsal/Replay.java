@@ -281,7 +281,7 @@ final class Replay {
               RehearsalProblem.DIGEST,
               "the releases compute digest() differently, or their snapshots lack the part of the"
                   + " state that differs.")
-          .and("Servers would stop at their replay, or blame each other. Keep digest() as it was. "
+          .and("Servers would stop at their replay, or be marked as diverged. Keep digest() as it was. "
               + ACCEPTANCE);
     } else if (likeness == Likeness.SAME) {
       return stateProblem(BY_DIGESTS + " The snapshots are equal, so they lack a part of the state,"
