@@ -18,19 +18,19 @@ public final class DivergenceFindings {
   private DivergenceFindings() {}
 
   /** Returns the finding of a diverged server about itself. */
-  public static Finding ofSelf(NodeId self, Blame blame) {
-    return diverged(self, problem(self, blame) + ".");
+  public static Finding ofSelf(NodeId self, Blame reason) {
+    return diverged(self, problem(self, reason) + ".");
   }
 
   /** Returns the finding of a leader about a follower, or null. */
   static @Nullable Finding ofFollower(
       NodeId leader, FollowerStatus follower, DigestVerdicts verdicts) {
     NodeId id = follower.id();
-    Blame blame = verdicts.followers().getOrDefault(id, Blame.NONE);
+    Blame reason = verdicts.followers().getOrDefault(id, Blame.NONE);
     StateDifference difference = follower.difference();
-    if (blame != Blame.NONE) {
+    if (reason != Blame.NONE) {
       boolean isRangeKnown = difference != null && !verdicts.isMarkedDiverged();
-      return diverged(id, problem(id, blame) + (isRangeKnown ? " since " + difference : "") + ".");
+      return diverged(id, problem(id, reason) + (isRangeKnown ? " since " + difference : "") + ".");
     }
     // Every right state differs from that of a diverged leader.
     if (difference == null || verdicts.isMarkedDiverged()) {
@@ -44,8 +44,8 @@ public final class DivergenceFindings {
   }
 
   /** Returns the reason why a server is marked as diverged, as a sentence without its full stop. */
-  public static String problem(NodeId server, Blame blame) {
-    return blame == Blame.OUTVOTED
+  public static String problem(NodeId server, Blame reason) {
+    return reason == Blame.OUTVOTED
         ? "The state of " + server + " differs from that of the majority"
         : server + " has restarted, and its state differs from that of another voter";
   }
