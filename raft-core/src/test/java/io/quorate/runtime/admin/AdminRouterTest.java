@@ -196,7 +196,7 @@ class AdminRouterTest {
     TrackedRequest<NodeId> done = SteppedNode.track("b", node.node.transferLeadership(B));
     node.workers.runAll();
     assertThat(done.result()).isEqualTo(B);
-    // The leader still hears that it was named, which matters if its state is blamed.
+    // The leader still hears that it was named, which matters if its state has diverged.
     assertThat(onlyRequest(node).operation()).isEqualTo(new TransferLeadership(B));
     TrackedRequest<NodeId> refused = SteppedNode.track("d", node.node.transferLeadership(D));
     node.workers.runAll();
