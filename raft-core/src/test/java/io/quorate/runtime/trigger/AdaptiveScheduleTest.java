@@ -137,7 +137,7 @@ class AdaptiveScheduleTest {
   }
 
   @Test
-  @DisplayName("a blamed server keeps its log for four adapted intervals")
+  @DisplayName("a diverged server keeps its log for four adapted intervals")
   void farOverdue() {
     SnapshotTrigger trigger = trigger(SnapshotPolicy.DEFAULT, 0, SERVERS.get(0), LARGE);
     trigger.onApplied(700_000, 4 * LARGE - 1);
@@ -148,7 +148,7 @@ class AdaptiveScheduleTest {
   }
 
   @Test
-  @DisplayName("on a disk that is short of space, the limits hold, also for a blamed server")
+  @DisplayName("on a disk that is short of space, the limits hold, also for a diverged server")
   void shortOfSpace() {
     SnapshotTrigger trigger = new SnapshotTrigger(
         SnapshotPolicy.DEFAULT,
