@@ -189,8 +189,8 @@ class DifferentStatesTest {
   }
 
   @Test
-  @DisplayName("a blamed follower refuses its callers, until a transfer names it")
-  void blamedFollowerRefuses() {
+  @DisplayName("a diverged follower refuses its callers, until a transfer names it")
+  void divergedFollowerRefuses() {
     form();
     diverge(N3);
     assertRefuses(N3);
@@ -206,8 +206,8 @@ class DifferentStatesTest {
   }
 
   @Test
-  @DisplayName("a blamed leader refuses its own callers in spite of its lease, and serves others")
-  void blamedLeaderRefuses() {
+  @DisplayName("a diverged leader refuses its own callers in spite of its lease, and serves others")
+  void divergedLeaderRefuses() {
     RaftConfig leases = RaftConfig.builder().leaseReads(true).build();
     List.of(N1, N2, N3).forEach(id -> servers.server(id).config = leases);
     form();
@@ -222,8 +222,9 @@ class DifferentStatesTest {
   }
 
   @Test
-  @DisplayName("the blame ends accepted commands with an unknown outcome, and waiting watches")
-  void blameEndsOpenRequests() {
+  @DisplayName(
+      "the mark as diverged ends accepted commands with an unknown outcome, and waiting watches")
+  void markEndsOpenRequests() {
     form();
     servers.await(servers.node(N3).propose(0L));
     var watch = servers.node(N3).readWhen(Optional::empty, Duration.ofMinutes(1));
@@ -279,8 +280,7 @@ class DifferentStatesTest {
   }
 
   @Test
-  @DisplayName(
-      "an outvoted leader is not ready and hands over, and its blame outlasts the majority")
+  @DisplayName("an outvoted leader is not ready and hands over, and its mark outlasts the majority")
   void wrongLeader() {
     form();
     diverge(N1);
@@ -325,7 +325,7 @@ class DifferentStatesTest {
   }
 
   @Test
-  @DisplayName("a blamed server takes no snapshot and no backup, and no transfer chooses it")
+  @DisplayName("a diverged server takes no snapshot and no backup, and no transfer chooses it")
   void notUsed(@TempDir Path directory) {
     usePolicy(SnapshotPolicy.builder().everyEntries(20));
     form();
@@ -342,7 +342,8 @@ class DifferentStatesTest {
   }
 
   @Test
-  @DisplayName("the log of a blamed server does not grow beyond four times the limit of its policy")
+  @DisplayName(
+      "the log of a diverged server does not grow beyond four times the limit of its policy")
   void boundedLog() {
     usePolicy(SnapshotPolicy.builder().everyEntries(20));
     form();
@@ -356,7 +357,7 @@ class DifferentStatesTest {
   }
 
   @Test
-  @DisplayName("a blamed server whose disk is full still frees it with a snapshot")
+  @DisplayName("a diverged server whose disk is full still frees it with a snapshot")
   void fullDisk() {
     form();
     diverge(N2);
@@ -368,7 +369,7 @@ class DifferentStatesTest {
   }
 
   @Test
-  @DisplayName("a blamed server that is designated keeps a requested snapshot for itself")
+  @DisplayName("a diverged server that is designated keeps a requested snapshot for itself")
   void designated() {
     usePolicy(SnapshotPolicy.builder().designated(List.of(N2)));
     form();
@@ -380,7 +381,7 @@ class DifferentStatesTest {
   }
 
   @Test
-  @DisplayName("a blamed leader sends its snapshot to a follower only after an operator names it")
+  @DisplayName("a diverged leader sends its snapshot to a follower only after an operator names it")
   void withheldSnapshot() {
     usePolicy(SnapshotPolicy.builder());
     servers.server(N3).isWitness = true;
@@ -400,7 +401,7 @@ class DifferentStatesTest {
   }
 
   @Test
-  @DisplayName("a witness does not hand over to a blamed server before an operator names it")
+  @DisplayName("a witness does not hand over to a diverged server before an operator names it")
   void witnessLeads() {
     servers.server(N3).isWitness = true;
     form();
@@ -431,7 +432,7 @@ class DifferentStatesTest {
   }
 
   @Test
-  @DisplayName("a restart before the last equal digest is no reason for blame")
+  @DisplayName("a restart before the last equal digest is no sign of divergence")
   void restartedLongAgo() {
     servers.server(N3).isWitness = true;
     form();
@@ -472,7 +473,7 @@ class DifferentStatesTest {
   }
 
   @Test
-  @DisplayName("a learner is blamed like a voter")
+  @DisplayName("a learner is marked as diverged like a voter")
   void learner() {
     form();
     install(N4, 1);

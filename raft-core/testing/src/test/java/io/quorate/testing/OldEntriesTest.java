@@ -89,7 +89,7 @@ class OldEntriesTest {
   }
 
   @Test
-  @DisplayName("a server is blamed for an old command, although no new one follows")
+  @DisplayName("a server is marked as diverged for an old command, although no new one follows")
   void wrongCatchUp() {
     servers.server(N2).crash();
     trickle(10);

@@ -311,7 +311,7 @@ class ReplayCheckTest {
   }
 
   @Test
-  @DisplayName("a server that is blamed late withdraws the digests that it has stored")
+  @DisplayName("a server that is marked as diverged late withdraws the digests that it has stored")
   void withdraws() {
     servers.form();
     servers.server(N3).hang("apply", Duration.ofSeconds(16));
@@ -325,8 +325,8 @@ class ReplayCheckTest {
   }
 
   @Test
-  @DisplayName("digests from the time of a blame are not stored after the blame has ended")
-  void blameEnds() {
+  @DisplayName("digests of a diverged server are not stored after its mark has ended")
+  void markEnds() {
     servers.form();
     for (long fee : List.of(10L, -10L)) {
       requireNonNull(accounts.get(N2)).fee = fee;
