@@ -75,7 +75,7 @@ public final class BackupCommand extends ClusterCommand {
       names = "--from",
       paramLabel = "SERVER",
       description = "Id of the server that takes the snapshot. Default: a follower that is not"
-          + " blamed for a state divergence, and another server if that one fails.")
+          + " marked as diverged, and another server if that one fails.")
   private @Nullable NodeId server;
 
   @Option(
