@@ -55,7 +55,7 @@ import org.jspecify.annotations.Nullable;
  * node ids and the protocol version. Every frame has a checksum.
  *
  * <p>All groups of two servers share these connections. In the handshake, the servers prove that
- * they know the cluster number of one common group. After that, the sender introduces each group
+ * they know the cluster secret of one common group. After that, the sender introduces each group
  * before its first message. The receiver drops the messages of groups that it does not have, and of
  * groups that belong to another cluster.
  *
@@ -236,14 +236,14 @@ public final class NettyTransport implements Transport {
     try {
       boolean isFirst = clusters.isAssumed();
       GroupView former = isFirst ? null : clusters.view(group);
-      boolean learnsNumber = clusters.update(group, view);
+      boolean learnsSecret = clusters.update(group, view);
       linkTo(addresses.replace(
           former == null ? null : former.view().configuration(), view.configuration()));
       RunningTransport current = running;
       if (current != null && isFirst) {
         current.onFirstGroup();
       }
-      if (current != null && learnsNumber) {
+      if (current != null && learnsSecret) {
         current.requireProofs();
       }
       boolean wasEmptySeed = former != null && former.isEmptySeed();
@@ -343,7 +343,7 @@ public final class NettyTransport implements Transport {
    * {@inheritDoc}
    *
    * <p>A member needs an address, unless the application has given this server one. Otherwise no
-   * member could connect to a new server and tell it the number of the cluster.
+   * member could connect to a new server and tell it the secret of the cluster.
    */
   @Override
   public void checkAddress(NodeId member, String address) {

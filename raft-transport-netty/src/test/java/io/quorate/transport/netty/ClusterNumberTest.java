@@ -13,8 +13,8 @@ import io.quorate.transport.netty.cluster.ClusterProof;
 import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.codec.Wire;
 import io.quorate.transport.netty.fixtures.LeaksFail;
-import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.fixtures.Recorder;
+import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.handshake.RawEnd;
 import io.quorate.transport.netty.proto.Challenge;
 import io.quorate.transport.netty.proto.Hello;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Server B does not know the number of its cluster yet, but it knows the address of A. */
+/** Server B does not know the secret of its cluster yet, but it knows the address of A. */
 @ExtendWith(LeaksFail.class)
 class ClusterNumberTest {
   private static final NodeId A = NodeId.of("a");
@@ -60,7 +60,7 @@ class ClusterNumberTest {
   }
 
   @Test
-  @DisplayName("a server sends the question for the number only to listed servers")
+  @DisplayName("a server sends the question for the secret only to listed servers")
   void asksOnlyListedServers() throws Exception {
     try (RawEnd toA = RawEnd.accept(addressOfA);
         ServerSocket addressOfStranger = RawEnd.listen();
@@ -84,7 +84,7 @@ class ClusterNumberTest {
   }
 
   @Test
-  @DisplayName("after a server has learned the number, it closes all connections without a proof")
+  @DisplayName("after a server has learned the secret, it closes all connections without a proof")
   void renewsConnections() throws Exception {
     try (RawEnd toA = RawEnd.accept(addressOfA);
         RawEnd fromA = RawEnd.connect(b.localAddress())) {
@@ -92,27 +92,27 @@ class ClusterNumberTest {
       toA.sayWelcome(CLUSTER, A);
       assertThat(fromA.enter(RawEnd.hello(CLUSTER, A, B)).type()).isEqualTo(FrameType.WELCOME);
 
-      ClusterNumber number = new ClusterNumber(1, 2);
+      ClusterNumber secret = new ClusterNumber(1, 2);
       b.update(
           GroupId.FIRST,
-          new ClusterView(B, number, 0, ClusterConfiguration.ofVoters(List.of(A, B))));
+          new ClusterView(B, secret, 0, ClusterConfiguration.ofVoters(List.of(A, B))));
       assertThat(fromA.isClosedByOther()).isTrue();
       assertThat(toA.isClosedByOther()).isTrue();
       try (RawEnd again = RawEnd.accept(addressOfA)) {
-        assertThat(introduction(again).getClusterHash()).isEqualTo(number.hash());
+        assertThat(introduction(again).getClusterHash()).isEqualTo(secret.hash());
       }
     }
   }
 
   @Test
-  @DisplayName("a server learns the number if a member proves the one in its log")
+  @DisplayName("a server learns the secret if a member proves the one in its log")
   void learnsNumberInLog() throws Exception {
-    ClusterNumber number = new ClusterNumber(1, 2);
-    ClusterConfiguration voters = ClusterConfiguration.ofVoters(List.of(A, B)).withCluster(number);
+    ClusterNumber secret = new ClusterNumber(1, 2);
+    ClusterConfiguration voters = ClusterConfiguration.ofVoters(List.of(A, B)).withCluster(secret);
     b.update(GroupId.FIRST, new ClusterView(B, ClusterNumber.UNKNOWN, 0, voters));
     ClusterNumber wrong = new ClusterNumber(3, 4);
     // The first connection may have begun before the update.
-    for (ClusterNumber proved : List.of(wrong, wrong, number)) {
+    for (ClusterNumber proved : List.of(wrong, wrong, secret)) {
       try (RawEnd toA = RawEnd.accept(addressOfA)) {
         Hello hello = toA.read().header(Hello.parser());
         Challenge challenge = Challenge.newBuilder()
@@ -127,23 +127,23 @@ class ClusterNumberTest {
         assertThat(toA.isClosedByOther()).isTrue();
       }
     }
-    assertThat(recorder.nextToldNumber()).isEqualTo(number);
+    assertThat(recorder.nextToldSecret()).isEqualTo(secret);
   }
 
   @Test
-  @DisplayName("a server also learns the number if a member connects to it and proves the number")
+  @DisplayName("a server also learns the secret if a member connects to it and proves the secret")
   void learnsNumberInLogFromCaller() throws Exception {
-    ClusterNumber number = new ClusterNumber(1, 2);
-    ClusterConfiguration voters = ClusterConfiguration.ofVoters(List.of(A, B)).withCluster(number);
+    ClusterNumber secret = new ClusterNumber(1, 2);
+    ClusterConfiguration voters = ClusterConfiguration.ofVoters(List.of(A, B)).withCluster(secret);
     b.update(GroupId.FIRST, new ClusterView(B, ClusterNumber.UNKNOWN, 0, voters));
-    // This member has not got a question from B, so it cannot tell the number.
+    // This member has not got a question from B, so it cannot tell the secret.
     try (NettyTransport a = Untimed.transport(CLUSTER, A)
         .listen("127.0.0.1:0")
         .peer(B, RawEnd.addressOf(b))
         .build()) {
-      a.update(GroupId.FIRST, new ClusterView(A, number, 0, voters));
+      a.update(GroupId.FIRST, new ClusterView(A, secret, 0, voters));
       a.start(new Recorder());
-      assertThat(recorder.nextToldNumber()).isEqualTo(number);
+      assertThat(recorder.nextToldSecret()).isEqualTo(secret);
     }
   }
 

@@ -19,8 +19,8 @@ import io.quorate.transport.netty.codec.MessageFrames;
 import io.quorate.transport.netty.codec.Wire;
 import io.quorate.transport.netty.fixtures.FreePorts;
 import io.quorate.transport.netty.fixtures.LeaksFail;
-import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.fixtures.Recorder;
+import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.handshake.RawEnd;
 import io.quorate.transport.netty.proto.GroupIntroduction;
 import io.quorate.transport.netty.proto.Hello;
@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Servers A and B have several groups, whose clusters have different numbers. */
+/** Servers A and B have several groups, whose clusters have different secrets. */
 @Tag("slow")
 @ExtendWith(LeaksFail.class)
 class ManyGroupsTest {
@@ -71,7 +71,7 @@ class ManyGroupsTest {
   }
 
   @Test
-  @DisplayName("a server tells the number of a group only to servers that have proved another one")
+  @DisplayName("a server tells the secret of a group only to servers that have proved another one")
   void keepsNumbersSecret() throws Exception {
     NetworkSettings settings = Untimed.settings(CLUSTER, builder -> {
       builder.listener = recorderOfA;
@@ -99,7 +99,7 @@ class ManyGroupsTest {
   }
 
   @Test
-  @DisplayName("without a proof, a stranger can only send messages of groups without a number")
+  @DisplayName("without a proof, a stranger can only send messages of groups without a secret")
   void limitsStrangers() throws Exception {
     try (NettyTransport b = transport(B, A, FreePorts.next(), recorderOfB)) {
       b.update(NEW, firstVoter(B));
@@ -155,7 +155,7 @@ class ManyGroupsTest {
     return ClusterConfiguration.ofVoters(List.of(voters));
   }
 
-  /** Returns the view of a member of the cluster with this number. */
+  /** Returns the view of a member of the cluster with this secret. */
   private static ClusterView member(NodeId self, long cluster) {
     return new ClusterView(self, new ClusterNumber(0, cluster + 1), 0, voters(A, B));
   }

@@ -14,21 +14,21 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The questions for the numbers of clusters. A server that has no number in common with another one
- * learns its first number in a handshake:
+ * The questions for the secrets of clusters. A server that has no secret in common with another one
+ * learns its first secret in a handshake:
  *
  * <ol>
  *   <li>The server sends a random question to each server to which it connects.
  *   <li>A member remembers the question. It connects to the address that the configuration names
- *       for the server, and sends the number together with the question.
- *   <li>The server accepts only a number that comes with its own question. So a stranger cannot
- *       tell it a wrong number, and the member tells the number to nobody else.
+ *       for the server, and sends the secret together with the question.
+ *   <li>The server accepts only a secret that comes with its own question. So a stranger cannot
+ *       tell it a wrong secret, and the member tells the secret to nobody else.
  * </ol>
  *
- * <p>After that, {@code AcceptedGroups} learns the numbers of further groups from the same servers.
+ * <p>After that, {@code AcceptedGroups} learns the secrets of further groups from the same servers.
  *
- * <p>A server whose log contains the uncommitted number also learns it from any member that proves
- * it. A member does not tell the number to a server that knows it on another disk, because that
+ * <p>A server whose log contains the uncommitted secret also learns it from any member that proves
+ * it. A member does not tell the secret to a server that knows it on another disk, because that
  * server comes from an earlier cluster.
  *
  * <p>Safe for use by any thread.
@@ -67,19 +67,19 @@ public final class ClusterIdRequests {
   }
 
   /**
-   * Returns the question of this server, or an empty string if it knows the number. Send it only to
+   * Returns the question of this server, or an empty string if it knows the secret. Send it only to
    * servers at configured or given addresses, because anybody who knows the question can tell this
-   * server any number.
+   * server any secret.
    */
   public ByteString questionFor(GroupView own) {
-    return own.hasNumber() ? ByteString.EMPTY : question;
+    return own.hasSecret() ? ByteString.EMPTY : question;
   }
 
   /**
-   * Remembers the question of a member that does not know the number. A server that waits to be
+   * Remembers the question of a member that does not know the secret. A server that waits to be
    * added asks again in each handshake.
    *
-   * <p>The question counts even if this server does not know the number yet. The first voters of a
+   * <p>The question counts even if this server does not know the secret yet. The first voters of a
    * new cluster accept each other's connections, and need not ask again while these stay open.
    *
    * @param host address from which the question came
@@ -104,10 +104,10 @@ public final class ClusterIdRequests {
     }
   }
 
-  /** Returns the number for a member that has asked for it, or null if the member has not asked. */
+  /** Returns the secret for a member that has asked for it, or null if the member has not asked. */
   @Nullable
   public ClusterTold answerTo(NodeId member, GroupView own) {
-    if (!own.hasNumber() || !own.view().configuration().isMember(member)) {
+    if (!own.hasSecret() || !own.view().configuration().isMember(member)) {
       return null;
     }
     synchronized (questions) {
@@ -129,12 +129,12 @@ public final class ClusterIdRequests {
     }
   }
 
-  /** Returns the number that a member has told, or null if this server does not accept it. */
+  /** Returns the secret that a member has told, or null if this server does not accept it. */
   @Nullable
   public ClusterNumber takenFrom(Introduction member, GroupView own, ClusterTold told) {
     ClusterNumber cluster = new ClusterNumber(told.getHigh(), told.getLow());
-    if (own.hasNumber()) {
-      // This server has learned the number since its challenge, perhaps from its own disk. So the
+    if (own.hasSecret()) {
+      // This server has learned the secret since its challenge, perhaps from its own disk. So the
       // answer is a proof, even if an earlier process has asked. The comparison takes constant
       // time.
       long difference = (cluster.high() ^ own.cluster().high())

@@ -13,8 +13,8 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The proof that one end of a connection knows the number of the cluster. It is an HMAC-SHA256 with
- * the number as its key. It covers the lane, the ids of both servers, and a random value of each.
+ * The proof that one end of a connection knows the secret of the cluster. It is an HMAC-SHA256 with
+ * the secret as its key. It covers the lane, the ids of both servers, and a random value of each.
  */
 public final class ClusterProof {
   private static final String ALGORITHM = "HmacSHA256";
@@ -35,12 +35,12 @@ public final class ClusterProof {
     }
   }
 
-  /** Returns the proof of the caller, or an empty string if it does not know the number. */
+  /** Returns the proof of the caller, or an empty string if it does not know the secret. */
   public static ByteString ofCaller(ClusterNumber cluster, Hello hello, Challenge challenge) {
     return proof(OF_CALLER, cluster, hello, challenge);
   }
 
-  /** Returns the proof of the called server, or an empty string if it does not know the number. */
+  /** Returns the proof of the called server, or an empty string if it does not know the secret. */
   public static ByteString ofCalled(ClusterNumber cluster, Hello hello, Challenge challenge) {
     return proof(OF_CALLED, cluster, hello, challenge);
   }

@@ -43,9 +43,9 @@ public final class ClusterRegistry {
   /**
    * The groups that have another server as a member.
    *
-   * @param numbered those groups whose cluster numbers this server knows
+   * @param withSecret those groups whose cluster secrets this server knows
    */
-  private record CommonGroups(SortedSet<GroupId> all, SortedSet<GroupId> numbered) {}
+  private record CommonGroups(SortedSet<GroupId> all, SortedSet<GroupId> withSecret) {}
 
   /** Creates an object that knows only the given servers. */
   public ClusterRegistry(NodeId self, Collection<NodeId> given) {
@@ -87,11 +87,11 @@ public final class ClusterRegistry {
     return isAssumed;
   }
 
-  public boolean hasAnyNumber() {
-    return views.values().stream().anyMatch(GroupView::hasNumber);
+  public boolean hasAnySecret() {
+    return views.values().stream().anyMatch(GroupView::hasSecret);
   }
 
-  /** Sets the view of a group. Returns whether this server has just learned the cluster number. */
+  /** Sets the view of a group. Returns whether this server has just learned the cluster secret. */
   public synchronized boolean update(GroupId group, ClusterView view) {
     GroupView present = new GroupView(group, view, false);
     GroupView former = views.put(group, present);
@@ -110,11 +110,11 @@ public final class ClusterRegistry {
       CommonGroups common = members.computeIfAbsent(
           member, any -> new CommonGroups(new TreeSet<>(), new TreeSet<>()));
       common.all.add(group);
-      if (present.hasNumber()) {
-        common.numbered.add(group);
+      if (present.hasSecret()) {
+        common.withSecret.add(group);
       }
     }
-    return present.hasNumber() && (former == null || !former.hasNumber());
+    return present.hasSecret() && (former == null || !former.hasSecret());
   }
 
   /** Removes a group, and returns its view or null. */
@@ -134,7 +134,7 @@ public final class ClusterRegistry {
       CommonGroups common = members.get(member);
       if (common != null) {
         common.all.remove(former.group());
-        common.numbered.remove(former.group());
+        common.withSecret.remove(former.group());
         if (common.all.isEmpty()) {
           members.remove(member);
         }
@@ -147,7 +147,7 @@ public final class ClusterRegistry {
   }
 
   /**
-   * Chooses the group for a handshake with another server. Prefers a group whose number this server
+   * Chooses the group for a handshake with another server. Prefers a group whose secret this server
    * can prove.
    *
    * @param last group of the last successful handshake with the other server, or null
@@ -155,11 +155,11 @@ public final class ClusterRegistry {
   public synchronized GroupView commonWith(NodeId other, @Nullable GroupId last) {
     GroupView used = last == null ? null : views.get(last);
     CommonGroups common = members.get(other);
-    if (used != null && (used.hasNumber() || common == null || common.numbered.isEmpty())) {
+    if (used != null && (used.hasSecret() || common == null || common.withSecret.isEmpty())) {
       return used;
     }
     if (common != null) {
-      return known((common.numbered.isEmpty() ? common.all : common.numbered).first());
+      return known((common.withSecret.isEmpty() ? common.all : common.withSecret).first());
     }
     // The other server may know a group in which this one waits.
     List<GroupId> added = added();
@@ -186,10 +186,10 @@ public final class ClusterRegistry {
   }
 
   /**
-   * Returns the waiting groups whose numbers a member has told, because it has added this server.
+   * Returns the waiting groups whose secrets a member has told, because it has added this server.
    */
   private List<GroupId> added() {
-    return waiting.stream().filter(group -> known(group).hasNumber()).toList();
+    return waiting.stream().filter(group -> known(group).hasSecret()).toList();
   }
 
   private GroupView any(Collection<GroupId> groups) {
@@ -212,8 +212,8 @@ public final class ClusterRegistry {
     GroupView now = views.get(own.group());
     CommonGroups common = members.get(other);
     return now == null
-        || now.hasNumber()
+        || now.hasSecret()
         || now.view().diskId() != own.view().diskId()
-        || (common != null && !common.numbered.isEmpty());
+        || (common != null && !common.withSecret.isEmpty());
   }
 }

@@ -16,34 +16,34 @@ import io.quorate.transport.netty.proto.Introduction;
  * @param isAssumed whether no node has told the view yet; see {@link ClusterRegistry}
  */
 public record GroupView(GroupId group, ClusterView view, boolean isAssumed) {
-  /** Returns the number of the cluster. It may be unknown. */
+  /** Returns the secret of the cluster. It may be unknown. */
   public ClusterNumber cluster() {
     return view.cluster();
   }
 
-  public boolean hasNumber() {
+  public boolean hasSecret() {
     return view.cluster().isKnown();
   }
 
   /** Returns whether this server is a seed without data, which may form a new cluster. */
   public boolean isEmptySeed() {
-    return !hasNumber() && view.isNew() && view.configuration().isVoter(view.self());
+    return !hasSecret() && view.isNew() && view.configuration().isVoter(view.self());
   }
 
   /**
-   * Returns the number with which this server gives and checks proofs. If it does not know the
-   * number of the cluster, this is the number in its log, which may not be committed.
+   * Returns the secret with which this server gives and checks proofs. If it does not know the
+   * secret of the cluster, this is the secret in its log, which may not be committed.
    */
   public ClusterNumber provable() {
-    return hasNumber() ? cluster() : view.configuration().cluster();
+    return hasSecret() ? cluster() : view.configuration().cluster();
   }
 
   /**
-   * Returns whether another server confirms the number in this server's log: it knows the number of
+   * Returns whether another server confirms the secret in this server's log: it knows the secret of
    * the cluster, and has proved the same one.
    */
   public boolean isConfirmedBy(Introduction other, boolean proved) {
-    return proved && !hasNumber() && other.getClusterHash() != 0;
+    return proved && !hasSecret() && other.getClusterHash() != 0;
   }
 
   /** Returns the introduction of this server to another one in a handshake about this group. */

@@ -13,7 +13,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * The servers that count this one as a member, or the reverse, although their cluster has another
- * number. They may have proved nothing, so they only cause a finding.
+ * secret. They may have proved nothing, so they only cause a finding.
  *
  * <p>Safe for use by any thread.
  */
@@ -34,10 +34,10 @@ public final class OtherClusters {
   /**
    * Compares the cluster of another server with the own one.
    *
-   * @param hash hash of the other server's number, or 0 if it knows none
+   * @param hash hash of the other server's secret, or 0 if it knows none
    */
   public void compare(NodeId other, int hash, GroupView own) {
-    if (hash != 0 && own.hasNumber() && hash != own.cluster().hash()) {
+    if (hash != 0 && own.hasSecret() && hash != own.cluster().hash()) {
       add(other, own.group());
     }
   }

@@ -148,11 +148,11 @@ public final class ConnectionEvents {
     RefusalReason reason = RefusalFrames.reasonOf(refusal);
     String explanation = refusal.getExplanation();
     if (reason == RefusalReason.NUMBER_MISSING) {
-      // This is normal. A server has just been created, and a member will tell it the number.
+      // This is normal. A server has just been created, and a member will tell it the secret.
       LOG.debug("{}: no connection with {} yet: {}", self, remote, explanation);
       return;
     }
-    // The next attempt can be about another group, whose cluster has another number.
+    // The next attempt can be about another group, whose cluster has another secret.
     String problem = reason + (reason == RefusalReason.WRONG_CLUSTER ? "" : explanation);
     if (problems.contains(remote, problem)) {
       return;

@@ -71,10 +71,10 @@ public interface CallingEnd {
   /**
    * A server that connects to another one.
    *
-   * @param own view of the group that the handshake is about. If it has a number, each end proves
-   *     that it knows the number, or this end tells it.
+   * @param own view of the group that the handshake is about. If it has a secret, each end proves
+   *     that it knows the secret, or this end tells it.
    * @param isListed whether the address is in the configuration or comes from the application. Only
-   *     there may this server ask for the number of the cluster, or tell it.
+   *     there may this server ask for the secret of the cluster, or tell it.
    */
   record Node(LocalEnd local, Lane lane, NodeId target, GroupView own, boolean isListed)
       implements CallingEnd {

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The frames and the rules of a handshake, with which every connection begins. Both ends must have
  * the same cluster id and a common version of the protocol. A server must find the node that it
- * expects. Both servers prove that they know the cluster number of one common group.
+ * expects. Both servers prove that they know the cluster secret of one common group.
  *
  * <pre>
  *   client:  Hello                        node:  Hello
@@ -111,7 +111,7 @@ final class Handshake {
 
   /**
    * Refuses a Hello or a Welcome of the first release. It claims version 1 too, but knows neither
-   * sessions nor cluster numbers. Only that release tells its largest frame.
+   * sessions nor cluster secrets. Only that release tells its largest frame.
    */
   static void refuseFirstRelease(Frame frame) throws ProtocolException, RefusedException {
     int maxFrameField = frame.type() == FrameType.HELLO
@@ -168,7 +168,7 @@ final class Handshake {
    */
   static RefusedException refusedFor(Verdict verdict, GroupView own, Introduction other) {
     if (verdict == Verdict.OTHER_CLUSTER) {
-      String detail = own.hasNumber()
+      String detail = own.hasSecret()
           ? "this node belongs to cluster " + own.cluster() + ", and the other node to cluster "
               + ClusterNumber.toString(other.getClusterHash())
           : "this node starts a new cluster, but the other node knows it as a member with another"

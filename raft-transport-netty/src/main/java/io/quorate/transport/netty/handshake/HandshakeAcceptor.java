@@ -68,7 +68,7 @@ public final class HandshakeAcceptor extends HandshakeHandler {
    *
    * @param address address that the server has told, or null if it has not told any
    * @param own this server's view of the group that the handshake was about
-   * @param proved whether the server has proved that it knows the cluster number of the group
+   * @param proved whether the server has proved that it knows the cluster secret of the group
    */
   public record CallingNode(
       NodeId id, Lane lane, @Nullable NodeAddress address, GroupView own, boolean proved) {}
@@ -179,7 +179,7 @@ public final class HandshakeAcceptor extends HandshakeHandler {
     ClusterNumber told = proof.hasTold()
         ? local.clusters().questions().takenFrom(introduction, own, proof.getTold())
         : own.isConfirmedBy(introduction, isValid) ? own.provable() : null;
-    boolean proved = told != null || (own.hasNumber() && isValid);
+    boolean proved = told != null || (own.hasSecret() && isValid);
     if (told != null) {
       local.receiver().clusterTold(own.group(), told);
     } else {

@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>The node gets a {@link SeedReport} in the name of the caller, and forms no second cluster.
- *   <li>This server calls back and asks for the number; see {@code ClusterIdRequests}. So it gets
+ *   <li>This server calls back and asks for the secret; see {@code ClusterIdRequests}. So it gets
  *       its place back, although it was given no address of a member.
  * </ol>
  *
@@ -204,7 +204,7 @@ public final class SeedCallers {
     if (own == null) {
       return told.getKnownDisk() != 0;
     }
-    return !own.hasNumber()
+    return !own.hasSecret()
         && own.provable().hash() != told.getClusterHash()
         && (own.isEmptySeed() || told.getKnownDisk() != 0);
   }
@@ -221,7 +221,7 @@ public final class SeedCallers {
         .toList();
   }
 
-  /** A handshake that only asks for the number of a group, and ends with the challenge. */
+  /** A handshake that only asks for the secret of a group, and ends with the challenge. */
   private final class Question implements CallingEnd, Dialer.Attempt {
     private final CallingEnd.Node node;
     private final NodeAddress address;

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * after the sender.
  *
  * <p>A connection without a proof was judged in its handshake. So the group of the handshake needs
- * no introduction. Other groups are accepted only while neither server knows their number.
+ * no introduction. Other groups are accepted only while neither server knows their secret.
  */
 final class AcceptedGroups {
   private static final SafeLogger LOG = SafeLogger.of(AcceptedGroups.class);
@@ -64,7 +64,7 @@ final class AcceptedGroups {
     this.connection = connection;
     this.caller = caller;
     this.local = local;
-    this.hearsServer = caller.proved() || !local.clusters().hasAnyNumber();
+    this.hearsServer = caller.proved() || !local.clusters().hasAnySecret();
     this.judgements = new PerGroup<>(local.clusters());
     this.seedProbes = new SeedProbes(connection, caller, local);
     if (!caller.proved()) {
@@ -134,7 +134,7 @@ final class AcceptedGroups {
     if (own.equals(last.own)) {
       return true;
     }
-    // Without a proof, the sender cannot tell a new number. The connection is replaced soon. Until
+    // Without a proof, the sender cannot tell a new secret. The connection is replaced soon. Until
     // then it stays accepted, unless the group has got another replica on this server.
     return !caller.proved()
         && last.isHeard

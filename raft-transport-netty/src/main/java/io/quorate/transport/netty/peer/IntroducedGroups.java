@@ -14,8 +14,8 @@ import io.quorate.transport.netty.proto.GroupIntroduction;
  * The groups that this server has introduced on a connection that it has opened.
  * {@link AcceptedGroups} is the other end. Confined to the event loop.
  *
- * <p>On a connection without a proof, this server never tells a number. It carries no messages of a
- * group that has a number, unless the group was introduced before.
+ * <p>On a connection without a proof, this server never tells a secret. It carries no messages of a
+ * group that has a secret, unless the group was introduced before.
  */
 final class IntroducedGroups {
   private final Connection connection;
@@ -27,7 +27,7 @@ final class IntroducedGroups {
     this.connection = connection;
     this.caller = caller;
     this.introduced = new PerGroup<>(caller.local().clusters());
-    if (!caller.own().hasNumber()) {
+    if (!caller.own().hasSecret()) {
       introduced.put(caller.own().group(), caller.own());
     }
   }
@@ -48,11 +48,11 @@ final class IntroducedGroups {
     if (view.equals(last)) {
       return true;
     }
-    if (!caller.own().hasNumber()) {
+    if (!caller.own().hasSecret()) {
       if (last != null) {
         return true;
       }
-      if (view.hasNumber()) {
+      if (view.hasSecret()) {
         return false;
       }
     }
@@ -65,7 +65,7 @@ final class IntroducedGroups {
    * Answers the other server's question about a group; see {@link SeedProbes}. The group is also
    * introduced again before its next message, because the other server may not have it yet.
    *
-   * <p>The connection proves the number of only one group, so only a member learns that of another.
+   * <p>The connection proves the secret of only one group, so only a member learns that of another.
    * Any other server gets no answer, because a denial would let a removed seed form a second
    * cluster. For the same reason, there is no answer about a stored group that does not run. The
    * seed repeats its question.
@@ -74,9 +74,12 @@ final class IntroducedGroups {
     introduced.remove(group);
     LocalEnd.GroupState state = caller.local().stateOf(group);
     GroupView view = state.view();
-    boolean isSecret =
-        view != null && view.hasNumber() && !view.view().configuration().isMember(caller.target());
-    if (caller.own().hasNumber() && connection.hasExtensions() && !isSecret && !state.isStopped()) {
+    boolean isWithheld =
+        view != null && view.hasSecret() && !view.view().configuration().isMember(caller.target());
+    if (caller.own().hasSecret()
+        && connection.hasExtensions()
+        && !isWithheld
+        && !state.isStopped()) {
       connection.writeAndFlush(
           FrameType.GROUP,
           view == null
@@ -86,15 +89,15 @@ final class IntroducedGroups {
   }
 
   /**
-   * Returns whether a group has a number that this connection cannot tell. The connection then
+   * Returns whether a group has a secret that this connection cannot tell. The connection then
    * closes after a while, so that the next one can have a proof.
    */
   boolean awaitsProof(GroupId group) {
-    if (caller.own().hasNumber() || introduced.get(group) != null) {
+    if (caller.own().hasSecret() || introduced.get(group) != null) {
       return false;
     }
     GroupView view = caller.local().clusters().view(group);
-    boolean awaits = view != null && view.hasNumber();
+    boolean awaits = view != null && view.hasSecret();
     if (awaits && !willClose) {
       willClose = true;
       connection.closeAfter(

@@ -181,7 +181,7 @@ public final class Outgoing {
     links.values().forEach(PeerLinks::offerProofs);
   }
 
-  /** Closes the connections that were opened before this server knew a common number. */
+  /** Closes the connections that were opened before this server knew a common secret. */
   public void requireProofs() {
     links.values().forEach(PeerLinks::requireProofs);
   }

@@ -186,7 +186,7 @@ public final class OutgoingLink {
     if (connected != null) {
       MessageWriter writer = connected.writer;
       boolean needsFlush = writer.write(message);
-      // Only now, because the group can get its number at any time. A written message has
+      // Only now, because the group can get its secret at any time. A written message has
       // introduced its group, so it never waits too.
       if (writer.awaitsProof(message.group())) {
         if (waiting.isEmpty()) {
@@ -325,7 +325,7 @@ public final class OutgoingLink {
       } else {
         former.writer.connection().close(why);
       }
-      local.events().disconnected(target, lane, why, why.equals(ProofRenewal.NUMBER_IS_KNOWN));
+      local.events().disconnected(target, lane, why, why.equals(ProofRenewal.SECRET_IS_KNOWN));
     }
   }
 
@@ -347,7 +347,7 @@ public final class OutgoingLink {
       attempt = null;
     }
     String renewal =
-        connected != null && connected.renewal.isDue() ? ProofRenewal.NUMBER_IS_KNOWN : "no pong";
+        connected != null && connected.renewal.isDue() ? ProofRenewal.SECRET_IS_KNOWN : "no pong";
     leave(
         isConnectedBeside(done.address) ? "the node has moved to " + done.address : renewal,
         done.handsOver());
@@ -435,7 +435,7 @@ public final class OutgoingLink {
     retry.cancel();
     backoff.reset();
     // Either end replaces a connection without the secret as soon as it knows more.
-    boolean isRenewal = !hasStalled && !lost.caller.own().hasNumber();
+    boolean isRenewal = !hasStalled && !lost.caller.own().hasSecret();
     local.events().lost(target, lane, why, hasStalled, isRenewal);
     headStart.restart(HEAD_START_MILLIS);
     addresses.beginWith(lost.address);

@@ -8,10 +8,10 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Decides when a link replaces a connection that it has opened without a proof of the cluster's
- * number. Confined to the event loop.
+ * secret. Confined to the event loop.
  */
 final class ProofRenewal {
-  static final String NUMBER_IS_KNOWN = "the cluster has a number now";
+  static final String SECRET_IS_KNOWN = "the cluster has a secret now";
 
   /** Time between two handshakes beside a connection without a proof. */
   private static final long HANDSHAKE_MILLIS = 1_000;
@@ -33,14 +33,14 @@ final class ProofRenewal {
     this.isKeptUp = isKeptUp;
     this.dialAgain = dialAgain;
     this.nextHandshake = new LinkTimer(dialer, this::repeatHandshake);
-    if (!caller.own().hasNumber()) {
+    if (!caller.own().hasSecret()) {
       nextHandshake.start(HANDSHAKE_MILLIS);
     }
   }
 
   /** Returns whether the connection lacks a proof that a new one could have. */
   boolean isDue() {
-    return !caller.own().hasNumber()
+    return !caller.own().hasSecret()
         && caller.local().clusters().mustReplace(caller.target(), caller.own());
   }
 
@@ -55,12 +55,12 @@ final class ProofRenewal {
   }
 
   /**
-   * Closes a connection that was opened before this server knew the number of the cluster. The
-   * other server may still lack the number, and learns it only when this server connects.
+   * Closes a connection that was opened before this server knew the secret of the cluster. The
+   * other server may still lack the secret, and learns it only when this server connects.
    */
   void require() {
     if (isDue()) {
-      connection.close(NUMBER_IS_KNOWN);
+      connection.close(SECRET_IS_KNOWN);
     }
   }
 

@@ -50,7 +50,7 @@ final class Incoming implements HandshakeAcceptor.Reception {
 
   private record LaneKey(NodeId node, Lane lane) {}
 
-  /** Connections of servers that have proved nothing, because their cluster had no number yet. */
+  /** Connections of servers that have proved nothing, because their cluster had no secret yet. */
   private final Map<Connection, HandshakeAcceptor.CallingNode> unproved = new HashMap<>();
 
   /**
@@ -116,7 +116,7 @@ final class Incoming implements HandshakeAcceptor.Reception {
   void requireProofs() {
     Map.copyOf(unproved).forEach((connection, caller) -> {
       if (local.clusters().mustReplace(caller.id(), caller.own())) {
-        connection.close("the cluster has a number now");
+        connection.close("the cluster has a secret now");
       }
     });
   }
@@ -143,7 +143,7 @@ final class Incoming implements HandshakeAcceptor.Reception {
     LaneKey key = new LaneKey(node, lane);
     Connection older = nodes.get(key);
     if (!caller.proved() && older != null && !older.isClosed() && !unproved.containsKey(older)) {
-      // A stranger can claim any name while a new group has no number.
+      // A stranger can claim any name while a new group has no secret.
       connection.close("another connection of " + node + " has a proof");
       return;
     }

@@ -199,8 +199,8 @@ public final class RunningTransport {
 
   /**
    * Replaces the connections that were opened without a proof, now that this server knows the
-   * number of a cluster. The other servers first have some time to learn the number. If several
-   * groups learn their numbers during this time, one call serves them all. Connections that still
+   * secret of a cluster. The other servers first have some time to learn the secret. If several
+   * groups learn their secrets during this time, one call serves them all. Connections that still
    * have no proof after the proof timeout are closed.
    */
   public void requireProofs() {

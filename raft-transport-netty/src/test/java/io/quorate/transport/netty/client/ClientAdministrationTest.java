@@ -92,7 +92,7 @@ class ClientAdministrationTest {
   }
 
   @Test
-  @DisplayName("a client never learns the number of the cluster, which is a secret")
+  @DisplayName("a client never learns the cluster secret")
   void numberIsSecret() throws IOException {
     cluster.start();
     NodeId a = NodeId.of("a");

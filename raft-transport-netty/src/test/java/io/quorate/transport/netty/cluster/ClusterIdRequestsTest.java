@@ -48,13 +48,13 @@ class ClusterIdRequestsTest {
   }
 
   @Test
-  @DisplayName("an answer to an earlier process proves the number, but teaches none")
+  @DisplayName("an answer to an earlier process proves the secret, but teaches none")
   void answerToEarlierQuestion() {
     NodeId self = NodeId.of("restarted");
     ClusterConfiguration members = ClusterConfiguration.ofVoters(List.of(self));
-    ClusterNumber number = new ClusterNumber(1, 2);
+    ClusterNumber secret = new ClusterNumber(1, 2);
     GroupView started =
-        new GroupView(GroupId.FIRST, new ClusterView(self, number, 0, members), false);
+        new GroupView(GroupId.FIRST, new ClusterView(self, secret, 0, members), false);
     GroupView starting = new GroupView(
         GroupId.FIRST, new ClusterView(self, ClusterNumber.UNKNOWN, 0, members), false);
     ClusterIdRequests questions = new ClusterIdRequests(members::isMember);
@@ -63,12 +63,12 @@ class ClusterIdRequestsTest {
         ClusterTold.newBuilder().setHigh(1).setLow(2).setQuestion(ClusterIdRequests.random());
 
     assertThat(questions.takenFrom(member, starting, told.build())).isNull();
-    assertThat(questions.takenFrom(member, started, told.build())).isEqualTo(number);
+    assertThat(questions.takenFrom(member, started, told.build())).isEqualTo(secret);
     assertThat(questions.takenFrom(member, started, told.setLow(3).build())).isNull();
   }
 
   @Test
-  @DisplayName("a new server may ask about any group, and learns only the number of its own")
+  @DisplayName("a new server may ask about any group, and learns only the secret of its own")
   void questionAboutAnotherGroup() {
     NodeId self = NodeId.of("old");
     NodeId joining = NodeId.of("new");
@@ -83,10 +83,10 @@ class ClusterIdRequestsTest {
   }
 
   private static GroupView view(long group, NodeId self, List<NodeId> voters) {
-    ClusterNumber number = new ClusterNumber(1, group);
+    ClusterNumber secret = new ClusterNumber(1, group);
     return new GroupView(
         new GroupId(group),
-        new ClusterView(self, number, 0, ClusterConfiguration.ofVoters(voters)),
+        new ClusterView(self, secret, 0, ClusterConfiguration.ofVoters(voters)),
         false);
   }
 }

@@ -32,15 +32,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Server C connects to A before A knows the number of their new cluster, and A reaches C only after
- * that. C does not ask for the number again, because its connection stays open.
+ * Server C connects to A before A knows the secret of their new cluster, and A reaches C only after
+ * that. C does not ask for the secret again, because its connection stays open.
  */
 @ExtendWith(LeaksFail.class)
 class EarlyQuestionTest {
   private static final NodeId A = NodeId.of("a");
   private static final NodeId C = NodeId.of("c");
   private static final String CLUSTER = "cluster";
-  private static final ClusterNumber NUMBER = new ClusterNumber(1, 2);
+  private static final ClusterNumber SECRET = new ClusterNumber(1, 2);
 
   private final NettyTransport a =
       Untimed.transport(CLUSTER, A).listen("127.0.0.1:0").build();
@@ -56,7 +56,7 @@ class EarlyQuestionTest {
   }
 
   @Test
-  @DisplayName("a member answers a question that came before it knew the number")
+  @DisplayName("a member answers a question that came before it knew the secret")
   void answersEarlyQuestion() throws Exception {
     a.update(GroupId.FIRST, firstView(A));
     Recorder atC = new Recorder();
@@ -70,7 +70,7 @@ class EarlyQuestionTest {
       assertThat(atC.nextEvent()).isEqualTo("connected a");
 
       learnNumberAndCall(RawEnd.addressOf(c));
-      assertThat(atC.nextToldNumber()).isEqualTo(NUMBER);
+      assertThat(atC.nextToldSecret()).isEqualTo(SECRET);
       Await.value(
           () -> {
             a.send(List.of(vote(A, C, 1)));
@@ -113,7 +113,7 @@ class EarlyQuestionTest {
   }
 
   private void learnNumberAndCall(NodeAddress addressOfC) {
-    a.update(GroupId.FIRST, new ClusterView(A, NUMBER, 1, firstView(A).configuration()));
+    a.update(GroupId.FIRST, new ClusterView(A, SECRET, 1, firstView(A).configuration()));
     a.setPeers(Map.of(C, addressOfC));
   }
 }

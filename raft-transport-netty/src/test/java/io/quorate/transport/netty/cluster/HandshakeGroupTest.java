@@ -22,8 +22,8 @@ class HandshakeGroupTest {
     ClusterRegistry registry = new ClusterRegistry(self, List.of(leader));
     GroupId added = new GroupId(77);
     for (int i = 1; i <= 300; i++) {
-      ClusterNumber number = i == added.value() ? new ClusterNumber(1, 2) : ClusterNumber.UNKNOWN;
-      registry.update(new GroupId(i), new ClusterView(self, number, 5, ClusterConfiguration.EMPTY));
+      ClusterNumber secret = i == added.value() ? new ClusterNumber(1, 2) : ClusterNumber.UNKNOWN;
+      registry.update(new GroupId(i), new ClusterView(self, secret, 5, ClusterConfiguration.EMPTY));
     }
 
     assertThat(registry.commonWith(leader, null).group()).isEqualTo(added);

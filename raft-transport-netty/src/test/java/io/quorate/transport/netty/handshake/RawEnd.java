@@ -156,7 +156,7 @@ public final class RawEnd implements Closeable {
         receiver);
   }
 
-  /** Answers a Hello, as a server of a new cluster without a number. */
+  /** Answers a Hello, as a server of a new cluster without a secret. */
   public void sayWelcome(String cluster, NodeId self) throws IOException {
     send(FrameType.CHALLENGE, Challenge.newBuilder().setNodeId(self.value()).build());
     if (read().type() != FrameType.PROOF) {
@@ -181,7 +181,7 @@ public final class RawEnd implements Closeable {
   }
 
   /**
-   * Performs a handshake, as a server of a new cluster without a number. Returns the last frame of
+   * Performs a handshake, as a server of a new cluster without a secret. Returns the last frame of
    * the other end.
    */
   public Frame enter(Hello.Builder hello) throws IOException {
@@ -208,7 +208,7 @@ public final class RawEnd implements Closeable {
     return frame.payload();
   }
 
-  /** Answers a Challenge, as a server that does not know the number. */
+  /** Answers a Challenge, as a server that does not know the secret. */
   public void sayProof() throws IOException {
     send(FrameType.PROOF, Proof.getDefaultInstance());
   }

@@ -41,8 +41,8 @@ class GrownClusterTest {
   private static final Duration LONG = Duration.ofSeconds(60);
   private static final Duration QUICK = Duration.ofMillis(300);
 
-  /** Lets the seed listen as long as it can. It stops when it has learned the cluster's number. */
-  private static final Duration LONG = Duration.ofSeconds(3);
+  /** Lets the seed listen as long as it can. It stops when it has learned the cluster's secret. */
+  private static final Duration LONG_ELECTION_TIMEOUT = Duration.ofSeconds(3);
 
   private final Map<NodeId, String> addresses = Map.of(
       A,
@@ -151,7 +151,7 @@ class GrownClusterTest {
   @DisplayName("the seed returns to each group, also to one that it starts late")
   void returns() throws IOException {
     growAndLoseSeed(2);
-    start(A, LONG);
+    start(A, LONG_ELECTION_TIMEOUT);
     for (int group = 1; group >= 0; group--) {
       RaftNode<Long, Long> node = group(A, group);
       Await.until(node, () -> node.status().lastApplied() > 0);
@@ -173,7 +173,7 @@ class GrownClusterTest {
       members.add(group(B, group));
       group(C, group);
     }
-    start(A, LONG);
+    start(A, LONG_ELECTION_TIMEOUT);
     RaftNode<Long, Long> first = group(A, 0);
     RaftNode<Long, Long> early = group(A, 1);
     Steady.elect(List.of(members.get(0), first));

@@ -74,7 +74,7 @@ class SeedsOfGroupsTest {
       start(id);
     }
     for (long group = 1; group <= GROUPS; group++) {
-      // Most groups begin when the servers know the numbers of others already.
+      // Most groups begin when the servers know the secrets of others already.
       RaftNode<String, Integer> last = null;
       for (NodeId id : seeds.keySet()) {
         last = group(id, group);

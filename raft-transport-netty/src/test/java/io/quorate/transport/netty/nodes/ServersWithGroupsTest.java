@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Whole servers with many groups, which learn the numbers of all their clusters. */
+/** Whole servers with many groups, which learn the secrets of all their clusters. */
 @Timeout(120)
 @Tag("slow")
 class ServersWithGroupsTest {

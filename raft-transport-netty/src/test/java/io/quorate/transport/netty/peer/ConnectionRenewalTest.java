@@ -20,8 +20,8 @@ import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.codec.Wire;
 import io.quorate.transport.netty.fixtures.Authority;
 import io.quorate.transport.netty.fixtures.LeaksFail;
-import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.fixtures.Recorder;
+import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.handshake.RawEnd;
 import io.quorate.transport.netty.proto.Challenge;
 import io.quorate.transport.netty.proto.Hello;
@@ -47,7 +47,7 @@ class ConnectionRenewalTest {
   private static final NodeId A = NodeId.of("a");
   private static final NodeId B = NodeId.of("b");
   private static final String CLUSTER = "cluster";
-  private static final ClusterNumber NUMBER = new ClusterNumber(1, 2);
+  private static final ClusterNumber SECRET = new ClusterNumber(1, 2);
 
   @Test
   @DisplayName("a connection without a proof carries messages until one with a proof is open")
@@ -67,7 +67,7 @@ class ConnectionRenewalTest {
         assertThat(first.read().type()).isEqualTo(FrameType.HELLO);
         first.sayWelcome(CLUSTER, A);
         assertThat(recorder.nextEvent()).startsWith("connected");
-        b.update(GroupId.FIRST, viewOf(B, NUMBER));
+        b.update(GroupId.FIRST, viewOf(B, SECRET));
 
         try (RawEnd second = RawEnd.accept(addressOfA)) {
           Hello hello = second.read().header(Hello.parser());
@@ -87,7 +87,7 @@ class ConnectionRenewalTest {
   @DisplayName("the change of the connection loses no message, and keeps their order")
   void nothingIsLost() throws Exception {
     try (Pair pair = new Pair()) {
-      pair.update(NUMBER);
+      pair.update(SECRET);
       List<Message> sent = new ArrayList<>();
       Await.until(() -> {
         boolean isRenewed =
@@ -106,10 +106,10 @@ class ConnectionRenewalTest {
   @DisplayName("the first message of a group with a secret waits for a connection with a proof")
   void groupThatWasNotIntroduced() throws Exception {
     try (Pair pair = new Pair()) {
-      pair.update(NUMBER);
+      pair.update(SECRET);
       GroupId other = new GroupId(7);
-      pair.a.update(other, viewOf(A, NUMBER));
-      pair.b.update(other, viewOf(B, NUMBER));
+      pair.a.update(other, viewOf(A, SECRET));
+      pair.b.update(other, viewOf(B, SECRET));
       Message message = new TimeoutNow(new LogId(other, LogId.FIRST.fork()), B, A, 1);
       pair.b.send(List.of(message));
       assertThat(pair.atA.nextMessage()).isEqualTo(message);
@@ -176,9 +176,9 @@ class ConnectionRenewalTest {
       assertThat(atB.nextEvent()).startsWith("connected");
     }
 
-    void update(ClusterNumber number) {
-      a.update(GroupId.FIRST, viewOf(A, number));
-      b.update(GroupId.FIRST, viewOf(B, number));
+    void update(ClusterNumber secret) {
+      a.update(GroupId.FIRST, viewOf(A, secret));
+      b.update(GroupId.FIRST, viewOf(B, secret));
     }
 
     @Override
@@ -189,14 +189,14 @@ class ConnectionRenewalTest {
     }
   }
 
-  private static ClusterView viewOf(NodeId self, ClusterNumber number) {
-    return new ClusterView(self, number, 0, ClusterConfiguration.ofVoters(List.of(A, B)));
+  private static ClusterView viewOf(NodeId self, ClusterNumber secret) {
+    return new ClusterView(self, secret, 0, ClusterConfiguration.ofVoters(List.of(A, B)));
   }
 
   private static void welcomeWithProof(RawEnd end, Hello hello) throws Exception {
     Challenge.Builder challenge = Challenge.newBuilder().setNodeId(A.value());
-    challenge.getIntroductionBuilder().setClusterHash(NUMBER.hash());
-    challenge.setProof(ClusterProof.ofCalled(NUMBER, hello, challenge.build()));
+    challenge.getIntroductionBuilder().setClusterHash(SECRET.hash());
+    challenge.setProof(ClusterProof.ofCalled(SECRET, hello, challenge.build()));
     end.send(FrameType.CHALLENGE, challenge.build());
     assertThat(end.read().type()).isEqualTo(FrameType.PROOF);
     end.sayWelcomeToClient(CLUSTER, A);
