@@ -51,7 +51,7 @@ final class LogWriteWorker implements Workers.Handler<LogWriteWorker.Task> {
   private final DiskMonitor disk;
   private final SyncMeter syncs;
   private final Workers workers;
-  private final FailedCommandListWriter leftOut;
+  private final FailedCommandListWriter failedCommandList;
 
   LogWriteWorker(
       LogStorage storage,
@@ -64,7 +64,7 @@ final class LogWriteWorker implements Workers.Handler<LogWriteWorker.Task> {
     this.disk = disk;
     this.syncs = syncs;
     this.workers = workers;
-    this.leftOut = new FailedCommandListWriter(storage);
+    this.failedCommandList = new FailedCommandListWriter(storage);
   }
 
   @Override
@@ -103,7 +103,7 @@ final class LogWriteWorker implements Workers.Handler<LogWriteWorker.Task> {
     try {
       for (Task task : tasks) {
         if (task instanceof Closed closed) {
-          leftOut.lastWrite(closed.group).ifPresent(batch::add);
+          failedCommandList.lastWrite(closed.group).ifPresent(batch::add);
         }
       }
     } catch (IOException e) {
@@ -135,7 +135,7 @@ final class LogWriteWorker implements Workers.Handler<LogWriteWorker.Task> {
       Persist persist = write.persist;
       HardState hardState = persist.hardState();
       if (!persist.isBarrier()) {
-        leftOut.onWrite(write.coreHandle.id(), hardState, write.guardsFailures);
+        failedCommandList.onWrite(write.coreHandle.id(), hardState, write.guardsFailures);
         batch.add(new LogWrite(
             write.coreHandle.id(),
             hardState,
@@ -151,7 +151,7 @@ final class LogWriteWorker implements Workers.Handler<LogWriteWorker.Task> {
     if (!batch.isEmpty()) {
       try {
         synchronized (this) {
-          writeAndMeasure(batch, leftOut.takeFacts());
+          writeAndMeasure(batch, failedCommandList.takeFacts());
         }
       } catch (Throwable e) {
         throw new NodeFailure("writing the log failed", e);
