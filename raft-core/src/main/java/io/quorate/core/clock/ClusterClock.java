@@ -56,7 +56,7 @@ public final class ClusterClock {
 
   private final NodeId self;
   private final Map<NodeId, ClockEstimate> clocks = new TreeMap<>();
-  private final MonotonicEntryTime running;
+  private final MonotonicEntryTime monotonic;
 
   /** Start of this server's last election, in milliseconds. No request of its term is older. */
   private long campaignedAt;
@@ -66,7 +66,7 @@ public final class ClusterClock {
 
   public ClusterClock(NodeId self, long entryTime, long now) {
     this.self = self;
-    this.running = new MonotonicEntryTime(entryTime, millis(now));
+    this.monotonic = new MonotonicEntryTime(entryTime, millis(now));
   }
 
   /** Notes what the clock of this server shows now, in milliseconds since 1970. */
@@ -144,14 +144,14 @@ public final class ClusterClock {
    * or has got its entries late, and the votes may be late too.
    */
   public void onElected(ClusterConfiguration configuration, long now) {
-    long start = nearestClock(configuration, running.at(millis(now)), now);
+    long start = nearestClock(configuration, monotonic.at(millis(now)), now);
     // Only the leader's own clock is never late. It counts as far as the votes allow.
     long own = read(self, now);
     long possible = Quorum.committedIndex(configuration, voter -> latest(voter, 0, now));
     if (own - possible <= SKEW_MILLIS) {
       start = Math.max(start, Math.min(own, possible));
     }
-    running.set(start, millis(now));
+    monotonic.set(start, millis(now));
     calculatedAt = -1;
   }
 
@@ -207,12 +207,12 @@ public final class ClusterClock {
 
   /** Notes the time of an entry or of a snapshot. No later entry can have an earlier time. */
   public void onEntry(long time, long now) {
-    running.onEntry(time, millis(now));
+    monotonic.onEntry(time, millis(now));
   }
 
   /** Returns the latest time of all entries so far. */
   public long entryTime() {
-    return running.entryTime();
+    return monotonic.entryTime();
   }
 
   /** Returns the time for the next entry of this leader. */
@@ -220,7 +220,7 @@ public final class ClusterClock {
     if (millis(now) != calculatedAt) {
       calculatedAt = millis(now);
       onEntry(peek(configuration, now), now);
-      running.set(entryTime(), calculatedAt);
+      monotonic.set(entryTime(), calculatedAt);
     }
     return entryTime();
   }
@@ -233,7 +233,7 @@ public final class ClusterClock {
     // An unknown clock may show anything. But without any clock, there is no time to run on.
     long unknown = clocks.isEmpty() ? 0 : Long.MAX_VALUE;
     long limit = -Quorum.committedIndex(configuration, voter -> -latest(voter, unknown, now));
-    long continued = Math.min(running.at(millis(now)), limit);
+    long continued = Math.min(monotonic.at(millis(now)), limit);
     return Math.max(entryTime(), Math.max(reached, continued));
   }
 
