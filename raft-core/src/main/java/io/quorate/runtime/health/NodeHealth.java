@@ -44,7 +44,7 @@ public final class NodeHealth {
   private final ServiceMonitor service;
   private final ServerHealth server;
   private final SnapshotMeter snapshots;
-  private final LocalFindings own;
+  private final LocalFindings localFindings;
   private final MemberFindings members;
   private final OldVersionFinding oldVersion;
   private final CatchUpRead catchUp;
@@ -79,7 +79,7 @@ public final class NodeHealth {
     this.electionTimeout = Durations.nanos(node.config().electionTimeout());
     long maxSilenceNanos = MAX_SILENT_TIMEOUTS * electionTimeout;
     long maxApplyStall = Durations.nanos(node.config().maxApplyStall());
-    this.own = new LocalFindings(
+    this.localFindings = new LocalFindings(
         coreHandle.id(), 2 * maxSilenceNanos, maxApplyStall, server::whyUnreachable);
     this.members = new MemberFindings(maxSilenceNanos, server.contacts(), server::whyUnreachable);
     this.oldVersion = oldVersion;
@@ -106,16 +106,17 @@ public final class NodeHealth {
     }
     Remedy remedy = status.stopReason() == null ? Remedy.NONE : coreHandle.remedy();
     Finding problem = status.stopReason() != null
-        ? own.stopped(status, remedy)
-        : own.find(status, healthFacts, noMember, leaderMissingFor(status, noMember), now);
+        ? localFindings.stopped(status, remedy)
+        : localFindings.find(
+            status, healthFacts, noMember, leaderMissingFor(status, noMember), now);
     if (problem == null
         && backlog != null
         && !backlog.isRestoring()
         && status.lastApplied() >= foundIndex) {
-      problem = own.backlog(status, backlog);
+      problem = localFindings.backlog(status, backlog);
     }
     if (problem == null && status.stopReason() == null) {
-      problem = own.waiting(status, verdict, mayLackEntries);
+      problem = localFindings.waiting(status, verdict, mayLackEntries);
     }
     if (problem == null && status.stopReason() == null) {
       problem = DegradedFinding.ofTimeouts(status.self(), service.timeouts(), now);
@@ -125,7 +126,7 @@ public final class NodeHealth {
     }
     addLasting(status, healthFacts, findings);
     boolean isLive = remedy != Remedy.RESTART && remedy != Remedy.RESTART_OR_SKIP;
-    String waitsFor = waitsFor(status, noMember, own.isStuck(healthFacts, now));
+    String waitsFor = waitsFor(status, noMember, localFindings.isStuck(healthFacts, now));
     if (receivesNothing(status)) {
       leader.onFallingBehind();
     }
@@ -178,15 +179,15 @@ public final class NodeHealth {
     if (status.stopReason() == null && !status.diskFull()) {
       String whyNoCopy = snapshots.whyCopiesFail();
       if (whyNoCopy != null) {
-        findings.add(own.copyFailed(status, whyNoCopy));
+        findings.add(localFindings.copyFailed(status, whyNoCopy));
       } else if (whyFailing != null) {
-        findings.add(own.snapshotFailed(status, whyFailing));
+        findings.add(localFindings.snapshotFailed(status, whyFailing));
       }
     }
     if (status.role() == RaftRole.LEADER) {
       String whyNoService = whyServiceFails.get();
       if (whyNoService != null) {
-        findings.add(own.serviceFailed(status, whyNoService));
+        findings.add(localFindings.serviceFailed(status, whyNoService));
       }
       Finding time =
           members.timeAhead(status, healthFacts, coreHandle.entryTime() - workers.clockMillis());

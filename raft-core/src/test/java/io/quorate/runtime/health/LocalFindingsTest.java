@@ -54,13 +54,15 @@ class LocalFindingsTest {
   @Test
   @DisplayName("a failed command is a problem only if its outcome stays open")
   void failedCommand() {
-    LocalFindings own = new LocalFindings(
+    LocalFindings localFindings = new LocalFindings(
         GroupId.FIRST, 1, TimeUnit.SECONDS.toNanos(10), server -> "not connected");
     HealthFacts healthFacts =
         new HealthFacts(Long.MAX_VALUE, 7, Map.of(), Map.of(), List.of(), null, 0);
-    assertThat(own.isStuck(healthFacts, 7)).isFalse();
-    assertThat(own.isStuck(healthFacts, 6 + TimeUnit.SECONDS.toNanos(5))).isFalse();
-    assertThat(own.isStuck(healthFacts, 7 + TimeUnit.SECONDS.toNanos(5))).isTrue();
+    assertThat(localFindings.isStuck(healthFacts, 7)).isFalse();
+    assertThat(localFindings.isStuck(healthFacts, 6 + TimeUnit.SECONDS.toNanos(5)))
+        .isFalse();
+    assertThat(localFindings.isStuck(healthFacts, 7 + TimeUnit.SECONDS.toNanos(5)))
+        .isTrue();
   }
 
   @Test
