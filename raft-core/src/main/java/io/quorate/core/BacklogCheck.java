@@ -65,7 +65,7 @@ final class BacklogCheck {
   private final LeadershipTransfer transfer;
   private final long timeout;
   private final BacklogApplyRate applyRate;
-  private final BacklogThreadWait turns;
+  private final BacklogThreadWait threadWait;
 
   private boolean isLong;
   private long wait;
@@ -94,7 +94,7 @@ final class BacklogCheck {
     this.transfer = transfer;
     this.timeout = state.options.requestTimeout();
     this.applyRate = new BacklogApplyRate(timeout / WINDOWS);
-    this.turns = new BacklogThreadWait(timeout);
+    this.threadWait = new BacklogThreadWait(timeout);
     this.askAt = state.now;
     this.handOverAt = state.now;
     this.guessAt = state.now;
@@ -138,7 +138,7 @@ final class BacklogCheck {
   }
 
   void onThreadAwaited(long nanos) {
-    turns.onThreadAwaited(nanos, state.now);
+    threadWait.onThreadAwaited(nanos, state.now);
   }
 
   void flush() {
@@ -203,8 +203,8 @@ final class BacklogCheck {
    * backlog grow instead, until that shows whether it lags and must hand over.
    */
   private void measureTurns() {
-    turns.update(state.lastApplied, state.commitIndex, state.now);
-    waitForTurns = turns.time(entries());
+    threadWait.update(state.lastApplied, state.commitIndex, state.now);
+    waitForTurns = threadWait.time(entries());
     if (waitForTurns > timeout
         && state.role instanceof Leader leader
         && backlogs(leader).smallest() == 0) {
@@ -255,12 +255,12 @@ final class BacklogCheck {
   private boolean isFaster(long otherEntries, long headStart) {
     return wait > timeout
         && isWellAhead(otherEntries)
-        && entries() - otherEntries > headStart + turns.chanceLead();
+        && entries() - otherEntries > headStart + threadWait.chanceLead();
   }
 
   /** Returns the lead that a former leader can have, because its followers have waited for it. */
   private long headStart() {
-    return state.log.termAt(state.lastApplied) == state.currentTerm ? 0 : turns.chanceLead();
+    return state.log.termAt(state.lastApplied) == state.currentTerm ? 0 : threadWait.chanceLead();
   }
 
   private boolean isWellAhead(long otherEntries) {
@@ -338,7 +338,9 @@ final class BacklogCheck {
    * backlog that it has inherited is then too short to show its speed.
    */
   private boolean mayRepeatGuess(Leader leader) {
-    return turns.areRare() && hasInherited(leader) && state.now - leader.since < MEMORY * timeout;
+    return threadWait.areRare()
+        && hasInherited(leader)
+        && state.now - leader.since < MEMORY * timeout;
   }
 
   private void send(NodeId to, BacklogMessage content) {

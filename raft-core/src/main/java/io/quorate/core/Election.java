@@ -23,7 +23,7 @@ final class Election {
   private final NodeState state;
   private final LeaderLog leaderLog;
   private final Applying applying;
-  private final VoteResponseHints answers;
+  private final VoteResponseHints voteHints;
   private final ForkTermJump jump;
 
   /** Leader that this server forgot last, or null. */
@@ -37,11 +37,11 @@ final class Election {
 
   private boolean isByTransfer;
 
-  Election(NodeState state, LeaderLog leaderLog, Applying applying, VoteResponseHints answers) {
+  Election(NodeState state, LeaderLog leaderLog, Applying applying, VoteResponseHints voteHints) {
     this.state = state;
     this.leaderLog = leaderLog;
     this.applying = applying;
-    this.answers = answers;
+    this.voteHints = voteHints;
     this.jump = new ForkTermJump(state);
   }
 
@@ -265,8 +265,8 @@ final class Election {
 
   void onPreVoteResponse(PreVoteResponse response) {
     jump.onPreVoteResponse(response);
-    answers.noteRemoval(response);
-    answers.note(response.from(), response.diskId());
+    voteHints.noteRemoval(response);
+    voteHints.note(response.from(), response.diskId());
     if (response.granted()) {
       if (state.role instanceof PreCandidate preCandidate
           && response.term() == state.currentTerm + 1
@@ -301,7 +301,7 @@ final class Election {
 
   /** Handles a response of the current term. */
   void onRequestVoteResponse(RequestVoteResponse response) {
-    answers.note(response.from(), response.diskId());
+    voteHints.note(response.from(), response.diskId());
     // A vote from a replaced disk does not count. The voter may have voted for another candidate in
     // this term, and the new disk does not know that (F12).
     if (state.role instanceof Candidate candidate

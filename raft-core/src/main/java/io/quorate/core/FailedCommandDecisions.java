@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class FailedCommandDecisions {
   private final NodeState state;
   private final LeaderLog leaderLog;
-  private final FailedCommandAgreement outcomes;
+  private final FailedCommandAgreement agreement;
 
   /** The request whose entry is not committed yet, or null. */
   private @Nullable DecisionRequest pending;
@@ -19,15 +19,15 @@ final class FailedCommandDecisions {
   /** Index of that entry. */
   private long entry;
 
-  FailedCommandDecisions(NodeState state, LeaderLog leaderLog, FailedCommandAgreement outcomes) {
+  FailedCommandDecisions(NodeState state, LeaderLog leaderLog, FailedCommandAgreement agreement) {
     this.state = state;
     this.leaderLog = leaderLog;
-    this.outcomes = outcomes;
+    this.agreement = agreement;
   }
 
   /** Appends the decision, unless it is about any other command than the open one. */
   void onRequest(DecisionRequest request) {
-    FailedCommandOpen open = outcomes.open();
+    FailedCommandOpen open = agreement.open();
     if (!(state.role instanceof Leader)) {
       end(request, state.self + " does not lead");
     } else if (open == null) {
@@ -37,7 +37,7 @@ final class FailedCommandDecisions {
     } else if (!leaderLog.mayAppend()) {
       end(request, "the leadership is being transferred");
     } else {
-      outcomes.decide(open, request.asFailed());
+      agreement.decide(open, request.asFailed());
       pending = request;
       entry = state.log.lastIndex();
     }

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 final class ForkForcing {
   private final NodeState state;
   private final ForkFilter forks;
-  private final VoteResponseHints answers;
+  private final VoteResponseHints voteHints;
 
   /** Request whose configuration is not committed yet, or null. */
   private @Nullable ForceRequest open;
@@ -49,10 +49,10 @@ final class ForkForcing {
   /** Fork that this request has begun. */
   private Fork begun = Fork.NONE;
 
-  ForkForcing(NodeState state, ForkFilter forks, VoteResponseHints answers) {
+  ForkForcing(NodeState state, ForkFilter forks, VoteResponseHints voteHints) {
     this.state = state;
     this.forks = forks;
-    this.answers = answers;
+    this.voteHints = voteHints;
   }
 
   void onForce(ForceRequest request) {
@@ -95,7 +95,7 @@ final class ForkForcing {
       return known;
     }
     List<NodeId> running = new ArrayList<>(request.running());
-    running.addAll(answers.answering());
+    running.addAll(voteHints.answering());
     String found = point.objectionTo(request.voters(), running);
     return found == null
         ? null

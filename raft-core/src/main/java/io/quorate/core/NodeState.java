@@ -128,10 +128,10 @@ final class NodeState {
 
   private long lastReplicationId;
 
-  /** Configuration to which {@link #place} belongs. */
+  /** Configuration to which {@link #localMembership} belongs. */
   private ClusterConfiguration placedIn;
 
-  private LocalMembership place;
+  private LocalMembership localMembership;
 
   NodeState(
       GroupId group,
@@ -152,7 +152,7 @@ final class NodeState {
     this.votedFor = recovered.hardState().votedFor();
     this.diskId = recovered.hardState().diskId();
     this.placedIn = log.configuration();
-    this.place = LocalMembership.in(log, self, diskId);
+    this.localMembership = LocalMembership.in(log, self, diskId);
     this.cluster = recovered.hardState().cluster();
     this.newCluster = start.newCluster();
     this.seeds = start.seeds();
@@ -213,7 +213,7 @@ final class NodeState {
    * then forgotten votes and entries that it had promised to keep, so it does not count.
    */
   boolean hasLostDisk() {
-    return place().hasLostDisk();
+    return localMembership().hasLostDisk();
   }
 
   /**
@@ -238,29 +238,29 @@ final class NodeState {
 
   /** Returns whether the configuration lacks this server, which is also so during a catch-up. */
   boolean isMissing() {
-    return place().isMissing();
+    return localMembership().isMissing();
   }
 
   /** Returns whether the current configuration has ended the latest membership of this server. */
   boolean hasOwnRemoval() {
     return isMissing()
-        && place().wasMember()
+        && localMembership().wasMember()
         && isConfigurationCommitted()
         && log.configurationIndex() >= admission.index();
   }
 
   /** Returns whether this server is a voter in the current configuration. */
   boolean isVoter() {
-    return place().isVoter();
+    return localMembership().isVoter();
   }
 
   @SuppressWarnings("ReferenceEquality") // An equal copy would be compared member by member.
-  private LocalMembership place() {
+  private LocalMembership localMembership() {
     if (placedIn != configuration()) {
-      place = LocalMembership.in(log, self, diskId);
+      localMembership = LocalMembership.in(log, self, diskId);
       placedIn = configuration();
     }
-    return place;
+    return localMembership;
   }
 
   /**
@@ -457,7 +457,7 @@ final class NodeState {
     boolean hasPreferredEnded = ended != null
         && configuration.voters().contains(ended)
         && configuration.member(ended).priority() > configuration.member(self).priority();
-    return place().higherPriorities() - (hasPreferredEnded ? 1 : 0);
+    return localMembership().higherPriorities() - (hasPreferredEnded ? 1 : 0);
   }
 
   /** Asks for a new snapshot of the state machine. A witness has none, so it asks for nothing. */

@@ -63,7 +63,7 @@ public final class RaftCore {
   private final Voting voting;
   private final RelaySource relaySource;
   private final AppendResponses answers;
-  private final FailedCommandAgreement outcomes;
+  private final FailedCommandAgreement agreement;
   private final FailedCommandDecisions decisions;
   private final Quiescence quiescence;
   private final SelfCheck selfCheck;
@@ -78,7 +78,7 @@ public final class RaftCore {
   private final WipedMemberRejoin rejoin;
   private final SnapshotRules snapshots;
   private final Reading reading;
-  private final ForkForcing forced;
+  private final ForkForcing forkForcing;
   private final Receiving receiving;
   private Effect.RoleChanged announced;
   private ClusterConfiguration announcedConfiguration;
@@ -118,8 +118,8 @@ public final class RaftCore {
     RelayLearner relay = new RelayLearner(state);
     answers = new AppendResponses(state, applying, quiescence, digests, relay);
     Appending appending = new Appending(state, answers, relay);
-    outcomes = new FailedCommandAgreement(state, leaderLog, applying);
-    decisions = new FailedCommandDecisions(state, leaderLog, outcomes);
+    agreement = new FailedCommandAgreement(state, leaderLog, applying);
+    decisions = new FailedCommandDecisions(state, leaderLog, agreement);
     selfCheck = new SelfCheck(state, transfer, applying.failures().leftOut());
     backlogCheck = new BacklogCheck(state, applying, election, transfer);
     waitCheck = new WaitCheck(state, election, transfer);
@@ -133,7 +133,7 @@ public final class RaftCore {
     snapshots = new SnapshotRules(state, appending, applying);
     reading = new Reading(state, transfer);
     ForkFilter forks = new ForkFilter(state);
-    forced = new ForkForcing(state, forks, voteResponseHints);
+    forkForcing = new ForkForcing(state, forks, voteResponseHints);
     receiving = new Receiving(
         state,
         election,
@@ -173,7 +173,7 @@ public final class RaftCore {
   private void endDecidedRequests() {
     transfer.endIfDecided();
     reading.retryOrFail();
-    outcomes.forgetUnlessLeading();
+    agreement.forgetUnlessLeading();
     decisions.endIfDecided();
   }
 
@@ -205,7 +205,7 @@ public final class RaftCore {
     } else if (input instanceof Input.MemoryLimit limit) {
       state.log.limitMemory(limit.bytes(), state.persistence.durableIndex(), settledIndex());
     } else if (input instanceof Input.ApplyFailed failed) {
-      outcomes.onFailed(failed.index(), failed.reason());
+      agreement.onFailed(failed.index(), failed.reason());
       answers.reportFailure();
     } else if (input instanceof Input.TimePassed) {
       onTime();
@@ -217,7 +217,7 @@ public final class RaftCore {
       quiescence.beforeTransfer();
       transfer.onRequest(request.request());
     } else if (input instanceof Input.Force force) {
-      forced.onForce(force.request());
+      forkForcing.onForce(force.request());
     } else if (input instanceof Input.Decide decide) {
       decisions.onRequest(decide.request());
     } else if (input instanceof Input.SnapshotCreated created) {
@@ -338,7 +338,7 @@ public final class RaftCore {
         lead(leader);
       }
       waitCheck.flush();
-      forced.endIfDecided();
+      forkForcing.endIfDecided();
       details.learnCluster();
       relaySource.flush();
       fullDisks.makeRoom(snapshots);
@@ -364,7 +364,7 @@ public final class RaftCore {
     if (leaderLog.mayAppend()) {
       membership.flush(leader);
       rejoin.flush(leader);
-      outcomes.flush(leader);
+      agreement.flush(leader);
     }
     // A configuration that has just taken effect may need fewer servers to commit (C6).
     leaderLog.advanceCommit(leader);
@@ -512,12 +512,12 @@ public final class RaftCore {
 
   /** Returns why this server must not leave its log for a forced configuration now, or null. */
   public @Nullable String whyNotLeave() {
-    return forced.whyNotLeave();
+    return forkForcing.whyNotLeave();
   }
 
   /** Returns the place in the log where an operator can force a configuration. */
   public ForkPoint forkPoint() {
-    return forced.point();
+    return forkForcing.point();
   }
 
   /**
@@ -602,7 +602,7 @@ public final class RaftCore {
         progressAt,
         clocks,
         voteResponseHints.lostDisks(),
-        outcomes.open(),
+        agreement.open(),
         state.applyStall.undoneCommand());
   }
 
