@@ -108,7 +108,7 @@ public record SegmentEnd(
     }
   }
 
-  private static CorruptLogException exception(DamagedEntryLocator place, String what) {
-    return new CorruptLogException(place.group(), place.index(), what);
+  private static CorruptLogException exception(DamagedEntryLocator locator, String what) {
+    return new CorruptLogException(locator.group(), locator.index(), what);
   }
 }
