@@ -30,7 +30,7 @@ final class Replay {
   private final boolean comparesDigests;
   private final SnapshotComparison snapshots;
   private final List<RestoredTwin> twins;
-  private final ReencodingCheck encodings;
+  private final ReencodingCheck reencoding;
   private final DigestPace pace = new DigestPace();
   private final Set<RunningRelease> withDigests = new HashSet<>();
   private final Set<RunningRelease> withoutSnapshots = new HashSet<>();
@@ -55,7 +55,7 @@ final class Replay {
     this.comparesDigests = comparesDigests;
     this.snapshots = new SnapshotComparison(releasePair, releasePair::place);
     this.twins = RestoredTwin.all(releasePair);
-    this.encodings = new ReencodingCheck(releasePair, results);
+    this.reencoding = new ReencodingCheck(releasePair, results);
   }
 
   /**
@@ -123,7 +123,7 @@ final class Replay {
     for (RestoredTwin twin : twins) {
       twin.follow(played);
     }
-    encodings.check(batch);
+    reencoding.check(batch);
     for (int i = 0; i < batch.size(); i++) {
       long index = batch.get(i).index();
       Outcome old = played.old().get(i);
@@ -281,8 +281,8 @@ final class Replay {
               RehearsalProblem.DIGEST,
               "the releases compute digest() differently, or their snapshots lack the part of the"
                   + " state that differs.")
-          .and("Servers would stop at their replay, or be marked as diverged. Keep digest() as it was. "
-              + ACCEPTANCE);
+          .and("Servers would stop at their replay, or be marked as diverged."
+              + " Keep digest() as it was. " + ACCEPTANCE);
     } else if (likeness == Likeness.SAME) {
       return stateProblem(BY_DIGESTS + " The snapshots are equal, so they lack a part of the state,"
           + " or digest() uses something like the hashCode() of an enum.");
