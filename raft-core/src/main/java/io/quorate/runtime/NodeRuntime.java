@@ -115,11 +115,11 @@ final class NodeRuntime<C, R> {
    */
   CompletableFuture<Void> handOver() {
     RaftRole role = coreHandle.status().role();
-    AutomaticTransfer handOver = new AutomaticTransfer(null);
+    AutomaticTransfer automatic = new AutomaticTransfer(null);
     // Another thread may have closed the loop of a leader, and still wait for its state machine.
     if (role != RaftRole.LEADER
-        || !coreHandle.post(new LoopTask.Step(new Input.Transfer(handOver)))) {
-      handOver.ended().complete(null);
+        || !coreHandle.post(new LoopTask.Step(new Input.Transfer(automatic)))) {
+      automatic.ended().complete(null);
     }
     CompletableFuture<Void> drained = new CompletableFuture<>();
     long limit =
@@ -127,7 +127,7 @@ final class NodeRuntime<C, R> {
     if (role == RaftRole.STOPPED || !coreHandle.post(new CommandDrain.Begin(drained, limit))) {
       drained.complete(null);
     }
-    return CompletableFuture.allOf(handOver.ended(), drained);
+    return CompletableFuture.allOf(automatic.ended(), drained);
   }
 
   /** Transfers the leadership, if this node leads, to the voter that the rule chooses. */
