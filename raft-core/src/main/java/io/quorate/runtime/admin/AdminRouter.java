@@ -394,8 +394,8 @@ public final class AdminRouter {
   }
 
   public void ended(Effect.TransferEnded ended) {
-    if (ended.request() instanceof AutomaticTransfer handOver) {
-      handOver.ended().complete(null);
+    if (ended.request() instanceof AutomaticTransfer automatic) {
+      automatic.ended().complete(null);
     } else if (!forwarded.ended(ended)) {
       ended((PendingTransfer) ended.request(), ended);
     }
