@@ -118,7 +118,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
   private final ReplayCheck replay;
   private final ShutdownSnapshot lastSnapshot;
   private final Queries queries;
-  private final BlockedApplyQueue<C, R> wait;
+  private final BlockedApplyQueue<C, R> blockedQueue;
   private final EntryApplier<C, R> entries;
   private final BlockedThreadLog blocked;
 
@@ -150,8 +150,8 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
     this.replay = parts.replay;
     this.lastSnapshot = lastSnapshot;
     this.queries = new Queries(node, parts.refCount);
-    this.wait = new BlockedApplyQueue<>(node.name(), node.workers());
-    this.entries = new EntryApplier<>(node, parts, wait, lastSnapshot, meter, linger);
+    this.blockedQueue = new BlockedApplyQueue<>(node.name(), node.workers());
+    this.entries = new EntryApplier<>(node, parts, blockedQueue, lastSnapshot, meter, linger);
     this.blocked = new BlockedThreadLog(node.name(), parts.commands::begunIndex);
   }
 
@@ -171,7 +171,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
     try {
       blocked.watch();
       long deadline = handleAll(tasks);
-      canProceed = !wait.isWaiting();
+      canProceed = !blockedQueue.isWaiting();
       return deadline;
     } catch (ClosedException e) {
       lastSnapshot.skip();
@@ -198,44 +198,44 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
     if (reopenAt != Long.MAX_VALUE && node.workers().nanoTime() - reopenAt >= 0) {
       take(new StateFreed());
     }
-    while (leftInList > 0 && !wait.hasNext() && !entries.isTurnOver()) {
+    while (leftInList > 0 && !blockedQueue.hasNext() && !entries.isTurnOver()) {
       entries.endIfClosing();
       leftInList--;
       take(arrived.removeFirst());
     }
     long deadline = Long.MAX_VALUE;
-    if (leftInList == 0 && !wait.hasNext()) {
+    if (leftInList == 0 && !blockedQueue.hasNext()) {
       leftInList = -1;
       deadline = endList();
     }
-    boolean hasWork = wait.hasNext() || !arrived.isEmpty();
+    boolean hasWork = blockedQueue.hasNext() || !arrived.isEmpty();
     return hasWork ? node.workers().nanoTime() : deadline;
   }
 
   /** Does what follows a list of tasks, and returns the time of the next call. */
   private long endList() throws NodeFailure {
     entries.endTransaction();
-    if (!wait.isWaiting()) {
+    if (!blockedQueue.isWaiting()) {
       gate.guard(replay).compareAt(parts.commands.last().index());
     }
     for (ApplierTask read : replay.release()) {
       take(read);
     }
-    return wait.heldBack() == null ? afterTasks(node.workers().nanoTime()) : reopenAt;
+    return blockedQueue.heldBack() == null ? afterTasks(node.workers().nanoTime()) : reopenAt;
   }
 
   /** Does what is due by time, and returns the time of the next call. */
   private long afterTasks(long now) throws NodeFailure {
-    Failed<C, R> failed = wait.failed();
+    Failed<C, R> failed = blockedQueue.failed();
     if (failed != null
         && parts.transaction != null
-        && !wait.needsRestore()
+        && !blockedQueue.needsRestore()
         && !replay.isUnderWay()) {
       gate.guard(capture).copyBefore(failed.entry(), now);
     }
-    if (wait.isWaiting()) {
-      if (now - wait.overdueAt() < 0) {
-        return wait.overdueAt();
+    if (blockedQueue.isWaiting()) {
+      if (now - blockedQueue.overdueAt() < 0) {
+        return blockedQueue.overdueAt();
       }
       logFailure();
       // The wait may take for ever: a server that was removed never learns the outcome.
@@ -253,7 +253,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
 
   /** Logs the exception of the command whose outcome is open, once. Any thread may call this. */
   void logFailure() {
-    wait.logFailure();
+    blockedQueue.logFailure();
   }
 
   /** A snapshot of an unchecked state could replace the entries that the earlier release needs. */
@@ -272,12 +272,12 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
     } else if (task instanceof Restore<?, ?> restore) {
       restoreIfUnused(restore);
     } else if (task instanceof StateFreed) {
-      restoreIfUnused(requireNonNull(wait.heldBack()));
+      restoreIfUnused(requireNonNull(blockedQueue.heldBack()));
     } else if (task instanceof SnapshotAwaited) {
       capture.requireStore();
-      wait.onStateWrong();
+      blockedQueue.onStateWrong();
     } else if (task instanceof LastDigest) {
-      if (!wait.isWaiting()) {
+      if (!blockedQueue.isWaiting()) {
         parts.digests.onClosing();
       }
     } else if (task instanceof Barrier barrier) {
@@ -289,15 +289,15 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
     } else if (task instanceof PendingSnapshot snapshot) {
       capture.onRequest(snapshot);
     } else {
-      wait.add(task);
+      blockedQueue.add(task);
     }
     handleWaiting();
   }
 
   /** Handles the entries and queries that need not wait, until the turn ends. */
   private void handleWaiting() throws NodeFailure {
-    while (wait.hasNext() && !entries.isTurnOver()) {
-      handle(wait.next());
+    while (blockedQueue.hasNext() && !entries.isTurnOver()) {
+      handle(blockedQueue.next());
     }
   }
 
@@ -328,7 +328,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
   private void queryAll(List<PendingRead<?>> reads) {
     for (int i = 0; i < reads.size(); i++) {
       if (entries.isTurnOver()) {
-        wait.putBack(new ReadyReads(new ArrayList<>(reads.subList(i, reads.size()))));
+        blockedQueue.putBack(new ReadyReads(new ArrayList<>(reads.subList(i, reads.size()))));
         return;
       }
       query(reads.get(i));
@@ -353,12 +353,12 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
     reopenAt = Long.MAX_VALUE;
     CompletableFuture<Void> freed = parts.refCount.exclude();
     if (!freed.isDone()) {
-      wait.holdBack(restore);
+      blockedQueue.holdBack(restore);
       CompletableFuture<?> unused = freed.thenRun(() -> node.applier().post(new StateFreed()));
       return;
     }
     if (!restore(restore.snapshot)) {
-      wait.holdBack(restore);
+      blockedQueue.holdBack(restore);
       reopenAt = node.workers().nanoTime() + REOPEN_NANOS;
       return;
     }
@@ -381,13 +381,13 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
     }
     parts.digests.onRestored();
     parts.watches.onRestored();
-    wait.onRestored();
+    blockedQueue.onRestored();
     node.core().tell(new Input.Restored(snapshot.lastIncluded().index()));
     return true;
   }
 
   private void resumeAfter(long index) throws NodeFailure {
-    Failed<C, R> command = wait.failed();
+    Failed<C, R> command = blockedQueue.failed();
     if (command == null || command.entry().index() != index) {
       return; // In the meantime, a snapshot has replaced the state.
     }
@@ -401,7 +401,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
    * often, the applier waits again at the end of each list of tasks, and takes none there.
    */
   private void captureAfterFailure() throws NodeFailure {
-    if (!isResumed || wait.isWaiting() || wait.isInBatch()) {
+    if (!isResumed || blockedQueue.isWaiting() || blockedQueue.isInBatch()) {
       return;
     }
     isResumed = false;

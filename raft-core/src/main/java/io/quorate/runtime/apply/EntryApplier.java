@@ -34,7 +34,7 @@ final class EntryApplier<C, R> {
   private final DigestScheduler digests;
   private final ReplayCheck replay;
   private final Parts<C, R> parts;
-  private final BlockedApplyQueue<C, R> wait;
+  private final BlockedApplyQueue<C, R> blockedQueue;
   private final ShutdownSnapshot lastSnapshot;
   private final CommandMeter meter;
   private final ProposalLinger linger;
@@ -46,7 +46,7 @@ final class EntryApplier<C, R> {
   EntryApplier(
       NodeContext node,
       Parts<C, R> parts,
-      BlockedApplyQueue<C, R> wait,
+      BlockedApplyQueue<C, R> blockedQueue,
       ShutdownSnapshot lastSnapshot,
       CommandMeter meter,
       ProposalLinger linger) {
@@ -57,7 +57,7 @@ final class EntryApplier<C, R> {
     this.digests = parts.digests();
     this.replay = parts.replay();
     this.parts = parts;
-    this.wait = wait;
+    this.blockedQueue = blockedQueue;
     this.lastSnapshot = lastSnapshot;
     this.meter = meter;
     this.linger = linger;
@@ -100,7 +100,7 @@ final class EntryApplier<C, R> {
       digests.skipIfOld(entry);
       endTransactionIfDue(entry);
       if (isTurnOver()) {
-        wait.putBack(new BlockedApplyQueue.Rest(batch, i));
+        blockedQueue.putBack(new BlockedApplyQueue.Rest(batch, i));
         return;
       }
       gate.guard(replay).compareAt(entry.index() - 1);
@@ -122,7 +122,7 @@ final class EntryApplier<C, R> {
   private void awaitOutcome(Failed<C, R> command) throws NodeFailure {
     openEntries--;
     endTransaction();
-    wait.onCommandFailed(command);
+    blockedQueue.onCommandFailed(command);
     String reason = Failures.describe(command.failure());
     node.core().tell(new Input.ApplyFailed(command.entry().index(), reason));
   }
@@ -196,7 +196,7 @@ final class EntryApplier<C, R> {
 
   /** Continues after the failed command, which now counts as failed everywhere. */
   void resumeAfter(Failed<C, R> command) throws NodeFailure {
-    wait.onDecided();
+    blockedQueue.onDecided();
     addToTransaction(command.entry(), null);
     commands.onFailed(command.entry(), command.failure());
     if (command.proposal() != null) {
@@ -215,10 +215,10 @@ final class EntryApplier<C, R> {
       return;
     }
     endTransaction();
-    if (wait.needsRestore() || replay.isPending()) {
+    if (blockedQueue.needsRestore() || replay.isPending()) {
       lastSnapshot.skip();
     } else {
-      Failed<C, R> failed = wait.failed();
+      Failed<C, R> failed = blockedQueue.failed();
       gate.guard(lastSnapshot).take(failed == null ? null : failed.entry());
     }
     CompletableFuture<Void> unused = gate.close();
