@@ -19,12 +19,12 @@ final class AppendedProposals<C, R> {
   /** Proposals by their terms. Those of one term are in the order of the log. */
   private final ArrayDeque<PendingProposal<C, R>> open = new ArrayDeque<>();
 
-  private final CleanupSchedule purge = new CleanupSchedule();
+  private final CleanupSchedule cleanup = new CleanupSchedule();
 
   void add(PendingProposal<C, R> proposal) {
-    if (purge.isDue(open.size(), proposal)) {
+    if (cleanup.isDue(open.size(), proposal)) {
       open.removeIf(PendingRequest::isEnded);
-      purge.done(open.size());
+      cleanup.done(open.size());
     }
     open.addLast(proposal);
   }

@@ -38,13 +38,13 @@ final class ClientProposals<C, R> {
   }
 
   private final Map<Key, PendingProposal<C, R>> open = new LinkedHashMap<>();
-  private final CleanupSchedule purge = new CleanupSchedule();
+  private final CleanupSchedule cleanup = new CleanupSchedule();
 
   /** Adds a proposal. If the client has sent it before, only the last one gets the outcome. */
   void add(PendingProposal<C, R> proposal) {
-    if (purge.isDue(open.size(), proposal)) {
+    if (cleanup.isDue(open.size(), proposal)) {
       open.values().removeIf(PendingRequest::isEnded);
-      purge.done(open.size());
+      cleanup.done(open.size());
     }
     open.put(new Key(proposal.command()), proposal);
   }

@@ -64,7 +64,7 @@ public final class CommandOrder<C, R> {
   /** Commands of remote clients that wait for room. Their order is checked when they leave. */
   private final ArrayDeque<PendingProposal<C, R>> ofClients = new ArrayDeque<>(1);
 
-  private final CleanupSchedule purge = new CleanupSchedule();
+  private final CleanupSchedule cleanup = new CleanupSchedule();
   private final Predicate<PendingProposal<C, R>> isNext = this::isNext;
   private final Supplier<NotLeaderException> notTaken;
 
@@ -160,9 +160,9 @@ public final class CommandOrder<C, R> {
     } else if (fits(proposal)) {
       begin(proposal, attempts);
     } else {
-      if (purge.isDue(ofClients.size(), proposal)) {
+      if (cleanup.isDue(ofClients.size(), proposal)) {
         ofClients.removeIf(PendingProposal::isOver);
-        purge.done(ofClients.size());
+        cleanup.done(ofClients.size());
       }
       ofClients.addLast(proposal);
     }

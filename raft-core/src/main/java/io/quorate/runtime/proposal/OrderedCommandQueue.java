@@ -57,7 +57,7 @@ final class OrderedCommandQueue<C, R> {
   /** The later commands. The cursor is at the first one. */
   private final ArrayDeque<PendingProposal<C, R>> held = new ArrayDeque<>();
 
-  private final CleanupSchedule purge = new CleanupSchedule();
+  private final CleanupSchedule cleanup = new CleanupSchedule();
 
   /** Number of commands that have arrived since the last one could go on. */
   private int piledUp;
@@ -77,10 +77,10 @@ final class OrderedCommandQueue<C, R> {
   private boolean isDue;
 
   void add(PendingProposal<C, R> command) {
-    if (purge.isDue(size(), command)) {
+    if (cleanup.isDue(size(), command)) {
       passed.removeIf(PendingRequest::isOver);
       held.removeIf(PendingRequest::isOver);
-      purge.done(size());
+      cleanup.done(size());
     }
     command.keepsPlace = true;
     command.isQueued = true;
