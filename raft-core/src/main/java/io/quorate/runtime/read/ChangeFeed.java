@@ -41,7 +41,7 @@ public final class ChangeFeed {
   /** Lets one answer at a time exceed the budget, so that every command can be read. */
   private final Semaphore overdraft = new Semaphore(1);
 
-  private final CleanupSchedule purge = new CleanupSchedule();
+  private final CleanupSchedule cleanup = new CleanupSchedule();
 
   /** Number of requests, including those that have ended since the last purge. */
   private int size;
@@ -64,12 +64,12 @@ public final class ChangeFeed {
   }
 
   public void add(PendingFeedRead<?> request) {
-    if (purge.isDue(size, request)) {
+    if (cleanup.isDue(size, request)) {
       removeEnded(ready);
       removeEnded(waiting);
       size = ready.values().stream().mapToInt(List::size).sum()
           + waiting.values().stream().mapToInt(List::size).sum();
-      purge.done(size);
+      cleanup.done(size);
     }
     size++;
     ready.computeIfAbsent(request.next(), index -> new ArrayList<>()).add(request);

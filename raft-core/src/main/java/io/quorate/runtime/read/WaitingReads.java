@@ -24,7 +24,7 @@ final class WaitingReads {
   private final Workers.Worker<ApplierTask> applier;
   private long handedOut;
   private long arrivals;
-  private final CleanupSchedule purge = new CleanupSchedule();
+  private final CleanupSchedule cleanup = new CleanupSchedule();
 
   WaitingReads(long handedOut, Workers.Worker<ApplierTask> applier) {
     this.handedOut = handedOut;
@@ -39,9 +39,9 @@ final class WaitingReads {
       return;
     }
     for (PendingRead<?> read : reads) {
-      if (purge.isDue(waiting.size(), read)) {
+      if (cleanup.isDue(waiting.size(), read)) {
         waiting.removeIf(entry -> entry.read.isEnded());
-        purge.done(waiting.size());
+        cleanup.done(waiting.size());
       }
       arrivals++;
       waiting.add(new Waiting(index, arrivals, read));

@@ -47,7 +47,7 @@ public final class Watches {
   private final WatchQueue prompt;
 
   private final WatchQueue crowded;
-  private final CleanupSchedule purge = new CleanupSchedule();
+  private final CleanupSchedule cleanup = new CleanupSchedule();
 
   /** Number of watches that sleep or stand in a line, including the ended ones. */
   private int size;
@@ -133,13 +133,13 @@ public final class Watches {
 
   /** Runs the condition of a new watch, and keeps the watch if it does not hold. */
   public void begin(PendingWatch<?> watch) {
-    if (purge.isDue(size, watch)) {
+    if (cleanup.isDue(size, watch)) {
       named.values().forEach(this::removeEnded);
       named.values().removeIf(List::isEmpty);
       removeEnded(unnamed);
       removeEnded(prompt.due);
       removeEnded(crowded.due);
-      purge.done(size);
+      cleanup.done(size);
     }
     look(watch);
   }
