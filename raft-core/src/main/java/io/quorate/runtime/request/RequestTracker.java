@@ -33,7 +33,7 @@ public final class RequestTracker {
   private final CallbackExecutor callbacks;
   private final OverdueRequests heldUp;
   private final TimeoutCounter timeouts;
-  private final CleanupSchedule purge = new CleanupSchedule();
+  private final CleanupSchedule cleanup = new CleanupSchedule();
   private long lastSweep = -SWEEP_NANOS;
   private @Nullable String endReason;
 
@@ -48,9 +48,9 @@ public final class RequestTracker {
     if (request.isEnded()) {
       return;
     }
-    if (purge.isDue(open.size(), request)) {
+    if (cleanup.isDue(open.size(), request)) {
       open.removeIf(PendingRequest::isEnded);
-      purge.done(open.size());
+      cleanup.done(open.size());
     }
     open.add(request);
     if (endReason != null) {
@@ -65,7 +65,7 @@ public final class RequestTracker {
 
   /** Notes that requests have ended with large results, which must not stay in memory. */
   public void onAnswered(long bytes) {
-    purge.onAnswered(bytes);
+    cleanup.onAnswered(bytes);
   }
 
   /**
