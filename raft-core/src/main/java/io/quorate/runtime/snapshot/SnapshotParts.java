@@ -68,11 +68,11 @@ public final class SnapshotParts {
     PinnedSnapshots held = new PinnedSnapshots();
     keeper = new CaptureKeeper(node, compaction, sending, held);
     SnapshotSource source = new SnapshotSource(store, node.group(), keeper::usable);
-    SnapshotRetention old = null;
+    SnapshotRetention retention = null;
     if (store == null) {
       writer = null;
     } else {
-      old = new SnapshotRetention(
+      retention = new SnapshotRetention(
           store,
           node.group(),
           policy.keep(),
@@ -82,7 +82,7 @@ public final class SnapshotParts {
               || keeper.needs(snapshot));
       writer = new SnapshotWriter(
           node,
-          new SnapshotWriter.Target(store, pace, old, keeper),
+          new SnapshotWriter.Target(store, pace, retention, keeper),
           compaction,
           callbacks,
           observer,
@@ -90,7 +90,7 @@ public final class SnapshotParts {
           transferQueue);
     }
     backups = new BackupSource(source, held, pace, workers, transferQueue);
-    receiver = new SnapshotReceiver(node, store, pace, space, compaction, old);
+    receiver = new SnapshotReceiver(node, store, pace, space, compaction, retention);
     sender = new SnapshotSender(
         source,
         node.config(),

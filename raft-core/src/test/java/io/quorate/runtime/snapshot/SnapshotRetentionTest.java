@@ -79,7 +79,7 @@ class SnapshotRetentionTest {
   }
 
   private final FakeSnapshotStore store = new FakeSnapshotStore();
-  private final SnapshotRetention old =
+  private final SnapshotRetention retention =
       new SnapshotRetention(store, GroupId.FIRST, 1, () -> 3, snapshot -> false);
 
   @Test
@@ -88,7 +88,7 @@ class SnapshotRetentionTest {
     store.publish(1);
     store.publish(2);
     store.publish(3);
-    old.remove();
+    retention.remove();
     assertThat(store.indexes()).containsExactly(3L);
   }
 
@@ -100,7 +100,7 @@ class SnapshotRetentionTest {
     StoredSnapshot newest = store.publish(3, 3);
     new SnapshotRetention(store, GroupId.FIRST, 1, () -> 3, used::equals).removeReplaced(newest);
     assertThat(store.published).containsExactly(newest, used);
-    old.removeReplaced(newest);
+    retention.removeReplaced(newest);
     assertThat(store.published).containsExactly(newest);
   }
 
@@ -119,7 +119,7 @@ class SnapshotRetentionTest {
     store.publish(1);
     store.publish(3);
     store.failing = true;
-    old.remove();
+    retention.remove();
     assertThat(store.indexes()).containsExactly(3L, 1L);
   }
 }
