@@ -25,7 +25,7 @@ final class QueuedWorker<T> implements Workers.Worker<T> {
   private final WorkerPool threads;
 
   /** Thread that runs this worker in place of its pool, or null if the handler may block. */
-  private final @Nullable TransportExecutor lent;
+  private final @Nullable TransportExecutor transportExecutor;
 
   /** The next time at which to look at the deadline. Only {@link WorkerPool} uses it. */
   final WorkerAlarms.Alarm alarm = new WorkerAlarms.Alarm(this);
@@ -68,14 +68,14 @@ final class QueuedWorker<T> implements Workers.Worker<T> {
   private long turnEndsAt;
   private boolean isTurnOver;
 
-  QueuedWorker(WorkerPool threads, @Nullable TransportExecutor lent) {
+  QueuedWorker(WorkerPool threads, @Nullable TransportExecutor transportExecutor) {
     this.threads = threads;
-    this.lent = lent;
+    this.transportExecutor = transportExecutor;
   }
 
   /** Returns whether any thread may run this worker, because its handler never blocks. */
   boolean isQuick() {
-    return lent != null;
+    return transportExecutor != null;
   }
 
   @Override
@@ -118,10 +118,10 @@ final class QueuedWorker<T> implements Workers.Worker<T> {
 
   /** Lets another thread run this worker, which counts as scheduled. */
   void wakeThread() {
-    if (lent == null || isClosed) {
+    if (transportExecutor == null || isClosed) {
       wakePool();
     } else {
-      lent.run(this);
+      transportExecutor.run(this);
     }
   }
 

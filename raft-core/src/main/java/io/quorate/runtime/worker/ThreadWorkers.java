@@ -25,7 +25,7 @@ public final class ThreadWorkers implements Workers {
   private final String prefix;
   private final Map<String, PoolSize> sizes;
   private final Map<String, WorkerPool> threads = new ConcurrentHashMap<>();
-  private final TransportExecutor lent = new TransportExecutor();
+  private final TransportExecutor transportExecutor = new TransportExecutor();
   private final long origin = System.nanoTime();
   private final @Nullable ClassLoader contextLoader =
       Thread.currentThread().getContextClassLoader();
@@ -62,7 +62,7 @@ public final class ThreadWorkers implements Workers {
 
   @Override
   public <T> Worker<T> quickWorker(String name) {
-    return new QueuedWorker<>(pool(name), lent);
+    return new QueuedWorker<>(pool(name), transportExecutor);
   }
 
   @Override
@@ -88,7 +88,7 @@ public final class ThreadWorkers implements Workers {
 
   @Override
   public void borrow(Executor transportThread) {
-    lent.lend(transportThread);
+    transportExecutor.lend(transportThread);
   }
 
   @Override
