@@ -41,7 +41,7 @@ final class Session {
   private int keptBytes;
 
   /** Responses that had no room, or null if there were none. */
-  private @Nullable OverflowResponses spare;
+  private @Nullable OverflowResponses overflow;
 
   Session(SessionId id, SessionLimits limits) {
     this.id = id;
@@ -85,7 +85,7 @@ final class Session {
     }
     if (applied.contains(sequence)) {
       Duplicate kept = responses.get(sequence);
-      kept = kept == null && spare != null ? spare.get(sequence) : kept;
+      kept = kept == null && overflow != null ? overflow.get(sequence) : kept;
       return kept == null ? new Duplicate(null, 0) : kept;
     }
     if (applied.count() >= limits.maxRuns() && applied.isApart(sequence)) {
@@ -109,8 +109,8 @@ final class Session {
       while (responses.count() > 0 && responses.numberAt(0) < lowest) {
         keptBytes -= BYTES_PER_RESPONSE + responses.removeFirst().size();
       }
-      if (spare != null) {
-        spare.removeBefore(lowest);
+      if (overflow != null) {
+        overflow.removeBefore(lowest);
       }
     }
   }
@@ -134,10 +134,10 @@ final class Session {
 
   /** Keeps a response for which this session has no room. */
   void keepAside(long sequence, Bytes response, long index, Supplier<OverflowResponses> places) {
-    if (spare == null) {
-      spare = places.get();
+    if (overflow == null) {
+      overflow = places.get();
     }
-    spare.put(sequence, response, index);
+    overflow.put(sequence, response, index);
   }
 
   void writeTo(ByteBuffer target) {
