@@ -39,7 +39,7 @@ class HeartbeatExchangeTest {
   private final List<SpreadRule> followed = new ArrayList<>();
   private final List<NodeId> upgraded = new ArrayList<>();
 
-  private final HeartbeatExchange neighbours = new HeartbeatExchange(
+  private final HeartbeatExchange exchange = new HeartbeatExchange(
       transport.self(),
       1,
       RaftConfig.DEFAULT,
@@ -50,7 +50,7 @@ class HeartbeatExchangeTest {
       new HeartbeatExchange.Spreader(followed::add, upgraded::contains));
 
   private void heartbeat(long life, List<Change> changes, long last, long heard) {
-    neighbours.handle(List.of(
+    exchange.handle(List.of(
         new HeartbeatExchange.Heard(new ServerHeartbeat(B, A, life, changes, last, heard, 0, 0))));
   }
 
@@ -58,14 +58,14 @@ class HeartbeatExchangeTest {
   private ServerHeartbeat nextHeartbeat() {
     transport.takeSent();
     workers.stall(RaftConfig.DEFAULT.heartbeatInterval().toNanos());
-    neighbours.handle(List.of());
+    exchange.handle(List.of());
     return (ServerHeartbeat) transport.takeSent().get(0);
   }
 
   @Test
   @DisplayName("a group learns which members run, as their servers say")
   void startsAndStops() {
-    neighbours.handle(List.of(
+    exchange.handle(List.of(
         new HeartbeatExchange.Members(FIRST, List.of(A, B)),
         new HeartbeatExchange.Members(SECOND, List.of(A, B))));
     assertThat(told).containsEntry(FIRST, LOST).containsEntry(SECOND, LOST);
@@ -87,9 +87,9 @@ class HeartbeatExchangeTest {
   @Test
   @DisplayName("all members on a server are lost when its process ends, until it says what it runs")
   void lostServer() {
-    neighbours.handle(List.of(new HeartbeatExchange.Members(FIRST, List.of(A, B))));
+    exchange.handle(List.of(new HeartbeatExchange.Members(FIRST, List.of(A, B))));
     heartbeat(1, List.of(new Change(FIRST, true)), 1, 0);
-    neighbours.handle(List.of(new HeartbeatExchange.Ended(B)));
+    exchange.handle(List.of(new HeartbeatExchange.Ended(B)));
     assertThat(told).containsEntry(FIRST, LOST);
 
     // The connection was refused, but the process lives. It must say again what it runs.
@@ -106,7 +106,7 @@ class HeartbeatExchangeTest {
   @Test
   @DisplayName("a server repeats its changes until the other one has heard them")
   void repeatsChanges() {
-    neighbours.handle(List.of(
+    exchange.handle(List.of(
         new HeartbeatExchange.Members(FIRST, List.of(A, B)),
         new HeartbeatExchange.Members(SECOND, List.of(A, B))));
     List<Change> both = List.of(new Change(FIRST, true), new Change(SECOND, true));
@@ -114,7 +114,7 @@ class HeartbeatExchangeTest {
     heartbeat(1, List.of(), 0, 1);
     assertThat(nextHeartbeat().changes()).isEqualTo(both.subList(1, 2));
     heartbeat(1, List.of(), 0, 2);
-    neighbours.handle(List.of(new HeartbeatExchange.Stopped(FIRST)));
+    exchange.handle(List.of(new HeartbeatExchange.Stopped(FIRST)));
     ServerHeartbeat stop = nextHeartbeat();
     assertThat(stop.changes()).containsExactly(new Change(FIRST, false));
     assertThat(stop.lastChange()).isEqualTo(3);
@@ -129,35 +129,35 @@ class HeartbeatExchangeTest {
   @Test
   @DisplayName("a server that was added to a group lets servers without the group forget it")
   void addedMember() {
-    neighbours.handle(List.of(
+    exchange.handle(List.of(
         new HeartbeatExchange.Members(FIRST, List.of()),
         new HeartbeatExchange.Members(SECOND, List.of(A, B))));
     nextHeartbeat();
     heartbeat(1, List.of(), 0, 2);
-    neighbours.handle(List.of(new HeartbeatExchange.Members(FIRST, List.of(A))));
+    exchange.handle(List.of(new HeartbeatExchange.Members(FIRST, List.of(A))));
     assertThat(nextHeartbeat().changes()).containsExactly(new Change(FIRST, false));
   }
 
   @Test
   @DisplayName("a server that waits to be added to a group tells each server that it hears")
   void joiningMember() {
-    neighbours.handle(List.of(new HeartbeatExchange.Members(FIRST, List.of())));
+    exchange.handle(List.of(new HeartbeatExchange.Members(FIRST, List.of())));
     heartbeat(1, List.of(), 0, 0);
     assertThat(nextHeartbeat().changes()).containsExactly(new Change(FIRST, true));
 
-    neighbours.handle(List.of(new HeartbeatExchange.Members(FIRST, List.of(A))));
+    exchange.handle(List.of(new HeartbeatExchange.Members(FIRST, List.of(A))));
     heartbeat(1, List.of(), 0, 1);
     workers.stall(RaftConfig.DEFAULT.heartbeatInterval().toNanos());
-    neighbours.handle(List.of());
+    exchange.handle(List.of());
     transport.takeSent();
-    neighbours.handle(List.of());
+    exchange.handle(List.of());
     assertThat(transport.takeSent()).isEmpty();
   }
 
   @Test
   @DisplayName("the common groups learn that the other server has taken this one for lost")
   void forgottenByNeighbour() {
-    neighbours.handle(List.of(
+    exchange.handle(List.of(
         new HeartbeatExchange.Members(FIRST, List.of(A, B)),
         new HeartbeatExchange.Members(SECOND, List.of(A, B))));
     nextHeartbeat();
@@ -173,20 +173,20 @@ class HeartbeatExchangeTest {
   @Test
   @DisplayName("a removed member learns that this server no longer runs the group with it")
   void removedMember() {
-    neighbours.handle(List.of(
+    exchange.handle(List.of(
         new HeartbeatExchange.Members(FIRST, List.of(A, B)),
         new HeartbeatExchange.Members(SECOND, List.of(A, B))));
     nextHeartbeat();
     heartbeat(1, List.of(), 0, 2);
 
-    neighbours.handle(List.of(new HeartbeatExchange.Members(FIRST, List.of(A))));
+    exchange.handle(List.of(new HeartbeatExchange.Members(FIRST, List.of(A))));
     assertThat(nextHeartbeat().changes()).containsExactly(new Change(FIRST, false));
   }
 
   @Test
   @DisplayName("a request to spread by priority reaches no server that would ignore the priorities")
   void spreadByPriority() {
-    neighbours.handle(List.of(
+    exchange.handle(List.of(
         new HeartbeatExchange.Members(FIRST, List.of(A, B)),
         new HeartbeatExchange.Spread(SpreadRule.BY_PRIORITY)));
     assertThat(followed).containsExactly(SpreadRule.BY_PRIORITY);
@@ -198,10 +198,10 @@ class HeartbeatExchangeTest {
   @Test
   @DisplayName("a server keeps no contact of a former member")
   void formerMember() {
-    neighbours.handle(List.of(new HeartbeatExchange.Members(FIRST, List.of(A, B))));
+    exchange.handle(List.of(new HeartbeatExchange.Members(FIRST, List.of(A, B))));
     assertThat(contacts.of(B)).isNotNull();
     workers.stall(RaftConfig.DEFAULT.heartbeatInterval().toNanos());
-    neighbours.handle(List.of(new HeartbeatExchange.Members(FIRST, List.of(A))));
+    exchange.handle(List.of(new HeartbeatExchange.Members(FIRST, List.of(A))));
     assertThat(contacts.of(B)).isNull();
   }
 }
