@@ -17,28 +17,28 @@ import java.util.concurrent.CompletableFuture;
 /** The check for one row of the table. */
 final class MisbehaviourCheck {
 
-  private final MisbehaviourCase row;
+  private final MisbehaviourCase testCase;
   private final Cluster cluster;
   private final Server leader;
 
   private final List<Server> misbehaving;
 
-  private MisbehaviourCheck(MisbehaviourCase row, Cluster cluster)
+  private MisbehaviourCheck(MisbehaviourCase testCase, Cluster cluster)
       throws IOException, InterruptedException {
-    this.row = row;
+    this.testCase = testCase;
     this.cluster = cluster;
     this.leader = cluster.awaitLeader();
 
-    this.misbehaving = switch (row.who()) {
+    this.misbehaving = switch (testCase.who()) {
       case LEADER -> List.of(leader);
       case FOLLOWER -> List.of(cluster.follower());
       case ALL -> cluster.leaderAndFollowers();
     };
   }
 
-  static void run(MisbehaviourCase row, Callable<Surroundings> surroundings) throws Exception {
-    try (Cluster cluster = new Cluster(surroundings.call(), row.timing())) {
-      new MisbehaviourCheck(row, cluster).run();
+  static void run(MisbehaviourCase testCase, Callable<Surroundings> surroundings) throws Exception {
+    try (Cluster cluster = new Cluster(surroundings.call(), testCase.timing())) {
+      new MisbehaviourCheck(testCase, cluster).run();
     }
   }
 
@@ -49,20 +49,20 @@ final class MisbehaviourCheck {
     // server tries to apply it.
     MisbehaviourTrigger first = misbehaving.get(0).trigger();
     cluster.await("the application did not misbehave", first::hasSprung);
-    expect(row.outcome(), provoked);
+    expect(testCase.outcome(), provoked);
     misbehaving.forEach(server -> server.trigger().remove());
     cluster.replace(Server::hasStopped);
     cluster.verify();
   }
 
   private void setTraps() {
-    misbehaving.forEach(server -> server.trigger().set(row.code(), row.misbehaviour()));
+    misbehaving.forEach(server -> server.trigger().set(testCase.code(), testCase.misbehaviour()));
   }
 
   /** Makes the library call the code that misbehaves, and returns the future of the caller. */
   private CompletableFuture<?> provoke() throws IOException, InterruptedException {
     Server first = misbehaving.get(0);
-    return switch (row.code().cause()) {
+    return switch (testCase.code().cause()) {
       case COMMAND -> {
         setTraps();
         yield proposeAmongOthers();
@@ -106,7 +106,7 @@ final class MisbehaviourCheck {
     callers.proposeMore(leader, 1);
     CompletableFuture<?> marked =
         callers.propose(leader, JournalStateMachine.MARK + callers.nextCommand());
-    if (row.code() == UserCode.CALLBACK) {
+    if (testCase.code() == UserCode.CALLBACK) {
       // Callbacks run in reverse order, so this one runs after the one that misbehaves.
       CompletableFuture<?> unusedNext = callers.add(marked.thenRun(() -> {}));
       CompletableFuture<?> unusedFirst =
@@ -143,7 +143,7 @@ final class MisbehaviourCheck {
     switch (outcome) {
       case CALLER_GETS_IT -> {
         Throwable failure = failure(provoked);
-        boolean isCommand = row.code().cause() == UserCode.Cause.COMMAND;
+        boolean isCommand = testCase.code().cause() == UserCode.Cause.COMMAND;
         require(
             misbehaving.get(0).trigger().hasThrown(failure)
                 && isCommand == failure instanceof CommandFailedException,
