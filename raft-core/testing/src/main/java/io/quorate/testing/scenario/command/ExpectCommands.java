@@ -48,11 +48,11 @@ final class ExpectCommands {
 
   private static ScenarioCommand addStanding(Words words, boolean always) throws SyntaxException {
     Expectation expectation = expectation(words);
-    StandingExpectation watch = new StandingExpectation(
+    StandingExpectation standing = new StandingExpectation(
         words.source() + " (line " + words.line() + ")", expectation, always);
     return context -> {
       context.cluster();
-      context.addStanding(watch);
+      context.addStanding(standing);
     };
   }
 
