@@ -76,15 +76,15 @@ public final class PlanRunner<C, R, S extends StateMachine<C, R>> {
 
   private void run(World<C, R, S> world) {
     world.start();
-    WrongClusterDrill twin =
+    WrongClusterDrill wrongCluster =
         world.settings().has(RunFeature.TWIN_CLUSTER) ? new WrongClusterDrill(world) : null;
-    if (twin != null) {
-      twin.begin();
+    if (wrongCluster != null) {
+      wrongCluster.begin();
     }
     world.runChaos();
     new Healing<>(world).run();
-    if (twin != null) {
-      twin.finish();
+    if (wrongCluster != null) {
+      wrongCluster.finish();
     }
     world.checkHistories();
     LoadDrills.run(world.settings(), world::say);
