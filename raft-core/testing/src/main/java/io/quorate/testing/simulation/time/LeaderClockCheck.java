@@ -28,7 +28,7 @@ public final class LeaderClockCheck {
   /** Lead of a clock on which a leader cannot rely. */
   private static final long UNRELIABLE = Long.MIN_VALUE / 2;
 
-  private final EntryTimeCheck span;
+  private final EntryTimeCheck entryTimes;
   private final Function<NodeId, @Nullable Clock> clocks;
   private @Nullable CoreStatus last;
 
@@ -38,8 +38,8 @@ public final class LeaderClockCheck {
   /** True time at which this process entered its term. */
   private long termBegunAt;
 
-  LeaderClockCheck(EntryTimeCheck span, Function<NodeId, @Nullable Clock> clocks) {
-    this.span = span;
+  LeaderClockCheck(EntryTimeCheck entryTimes, Function<NodeId, @Nullable Clock> clocks) {
+    this.entryTimes = entryTimes;
     this.clocks = clocks;
   }
 
@@ -64,7 +64,7 @@ public final class LeaderClockCheck {
     } else {
       knownLead = lead;
     }
-    span.onEntry(status, entryTime, now);
+    entryTimes.onEntry(status, entryTime, now);
   }
 
   private void requireNoLag(CoreStatus before, CoreStatus status, long lead) {
@@ -93,19 +93,20 @@ public final class LeaderClockCheck {
   }
 
   private void requireNotAhead(CoreStatus before, CoreStatus status, long entryTime, long now) {
-    if (!span.hasRightMajority(before.configuration())
-        || !span.hasRightMajority(status.configuration())) {
+    if (!entryTimes.hasRightMajority(before.configuration())
+        || !entryTimes.hasRightMajority(status.configuration())) {
       return;
     }
     // A time that is ahead may run on, until the leader knows that a majority is behind it.
-    long most = Math.max(EntryTimeCheck.RIGHT_LEAD_MILLIS, span.highestLead() + ROUNDING_MILLIS);
+    long most =
+        Math.max(EntryTimeCheck.RIGHT_LEAD_MILLIS, entryTimes.highestLead() + ROUNDING_MILLIS);
     if (before.role() != RaftRole.LEADER) {
       // A new leader may then take a fast clock for the right one, if it is nearer to that time.
       // And it cannot notice that its own clock is fast by less than the duration of its election.
       long election = leadOf(status.self()) == UNRELIABLE ? (now - termBegunAt) / 1_000_000 : 0;
-      most = EntryTimeCheck.RIGHT_LEAD_MILLIS + Math.max(2 * span.highestLead(), election);
+      most = EntryTimeCheck.RIGHT_LEAD_MILLIS + Math.max(2 * entryTimes.highestLead(), election);
     }
-    long excess = entryTime - Math.max(span.latest(), WallClock.exactMillis(now) + most);
+    long excess = entryTime - Math.max(entryTimes.latest(), WallClock.exactMillis(now) + most);
     if (excess > 0) {
       throw new InvariantViolation(
           Property.ENTRY_TIME,
