@@ -72,7 +72,7 @@ public final class RecordedJob {
   private final BooleanSupplier leads;
   private final Clock clock;
   private final Instant born;
-  private final MissedRunLog leftOut;
+  private final MissedRunLog missedRuns;
 
   /** Admits one poll at a time, and so guards the fields that only polls write. */
   private final AtomicBoolean isBusy = new AtomicBoolean();
@@ -108,7 +108,7 @@ public final class RecordedJob {
     this.leads = leads;
     this.clock = clock;
     this.born = clock.instant();
-    this.leftOut = new MissedRunLog(name, schedule, clock);
+    this.missedRuns = new MissedRunLog(name, schedule, clock);
   }
 
   /** Returns the time of the next poll. */
@@ -241,7 +241,7 @@ public final class RecordedJob {
       last = new LastRun(now, now, last.id());
     }
     Instant horizon = horizon(last, since == null ? now : since);
-    leftOut.missed(last.end(), horizon);
+    missedRuns.missed(last.end(), horizon);
     Instant time = dueRun(last, horizon);
     if (time == null) {
       // Without a record, the next leader could not tell a missed run from one before the job's
@@ -288,7 +288,7 @@ public final class RecordedJob {
     LastRun ended =
         new LastRun(run.start(), now.isAfter(run.start()) ? now : run.start(), run.id());
     known = ended;
-    leftOut.overtaken(requireNonNullElse(due, run.start()), ended.end());
+    missedRuns.overtaken(requireNonNullElse(due, run.start()), ended.end());
     try {
       Versioned<String> stored = store.read();
       // Another leader may have added a note meanwhile.
