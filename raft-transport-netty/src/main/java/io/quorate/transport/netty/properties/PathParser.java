@@ -22,19 +22,19 @@ public final class PathParser implements Function<String, Path> {
   public static final PathParser EXISTING =
       new PathParser(new UserPathParser(Files::exists, warning -> {}));
 
-  private final UserPathParser typed;
+  private final UserPathParser userPaths;
 
-  private PathParser(UserPathParser typed) {
-    this.typed = typed;
+  private PathParser(UserPathParser userPaths) {
+    this.userPaths = userPaths;
   }
 
   @Override
   public Path apply(String text) {
-    return typed.parse(text);
+    return userPaths.parse(text);
   }
 
   /** Parses a value of a {@link PropertiesFile}, which has a {@code #} only if that was escaped. */
   Path applyInFile(String text) {
-    return typed.parseWithHash(text);
+    return userPaths.parseWithHash(text);
   }
 }
