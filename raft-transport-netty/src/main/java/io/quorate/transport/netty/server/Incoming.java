@@ -37,7 +37,7 @@ final class Incoming implements HandshakeAcceptor.Reception {
   private final CertificateMonitor certificates;
   private final ConnectionLimit limit;
   private final ClientMemory clientMemory = new ClientMemory();
-  private final AddressSubscribers hosts = new AddressSubscribers();
+  private final AddressSubscribers subscribers = new AddressSubscribers();
   private final OperatorLog.Lines operatorLines = new OperatorLog.Lines();
   private final EventLoopQueue<Pending> answers;
   private final List<RequestServer> toFlush = new ArrayList<>();
@@ -175,7 +175,7 @@ final class Incoming implements HandshakeAcceptor.Reception {
       local.clusters().emptySeeds().forEach(own -> reader.onEmptySeed(own.group()));
       noteIfPlain(connection, node.value());
       if (caller.proved()) {
-        hosts.onPeer(node, connection, caller.address());
+        subscribers.onPeer(node, connection, caller.address());
       }
       local.events().forgetProblems(node);
       local.events().reachability().callerConnected(node);
@@ -193,8 +193,8 @@ final class Incoming implements HandshakeAcceptor.Reception {
     connection
         .channel()
         .pipeline()
-        .addLast(
-            new RequestServer(connection, local.receiver(), answers, clientMemory, log, hosts));
+        .addLast(new RequestServer(
+            connection, local.receiver(), answers, clientMemory, log, subscribers));
     certificates.onClient(connection);
     noteIfPlain(connection, connection.remoteHost());
   }

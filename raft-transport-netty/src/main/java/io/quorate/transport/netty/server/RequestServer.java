@@ -43,7 +43,7 @@ final class RequestServer extends FrameHandler {
   private final ClientMemory memory;
   private final ClientRole role;
   private final OperatorLog operatorLog;
-  private final AddressSubscribers hosts;
+  private final AddressSubscribers subscribers;
   private final BatchWriter batches;
   private long waitingBytes;
   private int waitingRequests;
@@ -55,9 +55,9 @@ final class RequestServer extends FrameHandler {
       EventLoopQueue<Pending> answers,
       ClientMemory memory,
       OperatorLog operatorLog,
-      AddressSubscribers hosts) {
+      AddressSubscribers subscribers) {
     super(connection);
-    this.hosts = hosts;
+    this.subscribers = subscribers;
     this.operatorLog = operatorLog;
     this.memory = memory;
     this.receiver = receiver;
@@ -133,7 +133,7 @@ final class RequestServer extends FrameHandler {
       Bytes request = frame.payload();
       start(request, new Pending(this, id, request.size(), false));
     } else if (frame.type() == FrameType.HOSTS) {
-      hosts.onRequest(connection(), frame.payload());
+      subscribers.onRequest(connection(), frame.payload());
     }
     startOrStopReading();
   }
