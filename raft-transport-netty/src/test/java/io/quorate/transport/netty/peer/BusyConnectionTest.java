@@ -49,9 +49,9 @@ class BusyConnectionTest {
 
   /** Returns the number of reports in a second with a read in each millisecond. */
   private static long reports(int readsPerFrame, int readsInFrame) {
-    BusyLinkDetector time = new BusyLinkDetector();
+    BusyLinkDetector detector = new BusyLinkDetector();
     return LongStream.rangeClosed(0, 1000)
-        .filter(read -> time.onRead(read % readsPerFrame < readsInFrame, read * MILLI))
+        .filter(read -> detector.onRead(read % readsPerFrame < readsInFrame, read * MILLI))
         .count();
   }
 
