@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterRegistry {
   private final NodeId self;
   private final Map<GroupId, GroupView> views = new ConcurrentHashMap<>();
-  private final ClusterIdRequests questions = new ClusterIdRequests(this::isMember);
+  private final ClusterSecretRequests questions = new ClusterSecretRequests(this::isMember);
   private final OtherClusters others;
 
   // The following fields are guarded by this object.
@@ -58,7 +58,7 @@ public final class ClusterRegistry {
     views.put(GroupId.FIRST, new GroupView(GroupId.FIRST, view, true));
   }
 
-  public ClusterIdRequests questions() {
+  public ClusterSecretRequests questions() {
     return questions;
   }
 

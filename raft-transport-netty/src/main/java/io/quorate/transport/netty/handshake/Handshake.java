@@ -6,8 +6,8 @@ import io.quorate.model.ClusterView.Verdict;
 import io.quorate.model.NodeId;
 import io.quorate.text.LegacyPhrases;
 import io.quorate.transport.netty.RefusalReason;
-import io.quorate.transport.netty.cluster.ClusterIdRequests;
 import io.quorate.transport.netty.cluster.ClusterProof;
+import io.quorate.transport.netty.cluster.ClusterSecretRequests;
 import io.quorate.transport.netty.cluster.GroupView;
 import io.quorate.transport.netty.codec.Frame;
 import io.quorate.transport.netty.codec.FrameType;
@@ -59,7 +59,8 @@ final class Handshake {
         .setNodeId(local.self().value())
         .setExpectedNodeId(caller.target().value())
         .setAddress(local.address().toldAt(end))
-        .setIntroduction(caller.own().introductionTo(caller.target(), ClusterIdRequests.random()))
+        .setIntroduction(
+            caller.own().introductionTo(caller.target(), ClusterSecretRequests.random()))
         .build();
   }
 
@@ -94,7 +95,7 @@ final class Handshake {
   static Challenge challenge(LocalEnd local, GroupView own, Hello hello, NodeId caller) {
     Challenge challenge = Challenge.newBuilder()
         .setNodeId(local.self().value())
-        .setIntroduction(own.introductionTo(caller, ClusterIdRequests.random()))
+        .setIntroduction(own.introductionTo(caller, ClusterSecretRequests.random()))
         .build();
     return challenge.toBuilder()
         .setProof(ClusterProof.ofCalled(own.provable(), hello, challenge))

@@ -43,8 +43,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>The node gets a {@link SeedReport} in the name of the caller, and forms no second cluster.
- *   <li>This server calls back and asks for the secret; see {@code ClusterIdRequests}. So it gets
- *       its place back, although it was given no address of a member.
+ *   <li>This server calls back and asks for the secret; see {@code ClusterSecretRequests}. So it
+ *       gets its place back, although it was given no address of a member.
  * </ol>
  *
  * <p>This server may also be the seed of a new cluster that has got the old IP address of another

@@ -15,8 +15,8 @@ import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.codec.Frame;
 import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.fixtures.LeaksFail;
-import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.fixtures.Recorder;
+import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.handshake.RawEnd;
 import io.quorate.transport.netty.proto.Challenge;
 import io.quorate.transport.netty.proto.Hello;
@@ -86,7 +86,7 @@ class EarlyQuestionTest {
     try (ServerSocket addressOfC = RawEnd.listen();
         RawEnd fromC = RawEnd.connect(a.localAddress())) {
       Hello.Builder hello = RawEnd.hello(CLUSTER, C, A);
-      hello.getIntroductionBuilder().setQuestion(ClusterIdRequests.random());
+      hello.getIntroductionBuilder().setQuestion(ClusterSecretRequests.random());
       fromC.sayHello(hello);
       assertThat(fromC.read().type()).isEqualTo(FrameType.CHALLENGE);
       a.update(GroupId.FIRST, firstView(A));

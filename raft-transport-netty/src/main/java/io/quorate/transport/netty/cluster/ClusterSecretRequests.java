@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Safe for use by any thread.
  */
-public final class ClusterIdRequests {
+public final class ClusterSecretRequests {
   private static final int RANDOM_BYTES = 16;
 
   /**
@@ -56,7 +56,7 @@ public final class ClusterIdRequests {
    *
    * @param isMember returns whether a server is a member of any group of this server
    */
-  ClusterIdRequests(Predicate<NodeId> isMember) {
+  ClusterSecretRequests(Predicate<NodeId> isMember) {
     this.isMember = isMember;
   }
 

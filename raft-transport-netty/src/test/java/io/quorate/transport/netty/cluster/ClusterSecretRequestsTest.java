@@ -17,7 +17,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-class ClusterIdRequestsTest {
+class ClusterSecretRequestsTest {
   @Test
   @DisplayName(
       "a stranger who asks in the name of all members does not displace a member's question")
@@ -32,11 +32,12 @@ class ClusterIdRequestsTest {
         new ClusterView(
             members.get(1), new ClusterNumber(1, 2), 0, ClusterConfiguration.ofVoters(members)),
         false);
-    ClusterIdRequests questions = new ClusterIdRequests(members::contains);
-    ByteString question = ClusterIdRequests.random();
+    ClusterSecretRequests questions = new ClusterSecretRequests(members::contains);
+    ByteString question = ClusterSecretRequests.random();
     questions.note(own, joining, "10.0.0.1", question);
     for (int i = 0; i < 10; i++) {
-      members.forEach(node -> questions.note(own, node, "10.0.0.66", ClusterIdRequests.random()));
+      members.forEach(
+          node -> questions.note(own, node, "10.0.0.66", ClusterSecretRequests.random()));
     }
 
     List<ByteString> answered = new ArrayList<>();
@@ -57,10 +58,10 @@ class ClusterIdRequestsTest {
         new GroupView(GroupId.FIRST, new ClusterView(self, secret, 0, members), false);
     GroupView starting = new GroupView(
         GroupId.FIRST, new ClusterView(self, ClusterNumber.UNKNOWN, 0, members), false);
-    ClusterIdRequests questions = new ClusterIdRequests(members::isMember);
+    ClusterSecretRequests questions = new ClusterSecretRequests(members::isMember);
     Introduction member = Introduction.getDefaultInstance();
     ClusterTold.Builder told =
-        ClusterTold.newBuilder().setHigh(1).setLow(2).setQuestion(ClusterIdRequests.random());
+        ClusterTold.newBuilder().setHigh(1).setLow(2).setQuestion(ClusterSecretRequests.random());
 
     assertThat(questions.takenFrom(member, starting, told.build())).isNull();
     assertThat(questions.takenFrom(member, started, told.build())).isEqualTo(secret);
@@ -74,9 +75,9 @@ class ClusterIdRequestsTest {
     NodeId joining = NodeId.of("new");
     GroupView without = view(1, self, List.of(self));
     GroupView with = view(2, self, List.of(self, joining));
-    ClusterIdRequests questions = new ClusterIdRequests(joining::equals);
+    ClusterSecretRequests questions = new ClusterSecretRequests(joining::equals);
 
-    questions.note(without, joining, "10.0.0.1", ClusterIdRequests.random());
+    questions.note(without, joining, "10.0.0.1", ClusterSecretRequests.random());
 
     assertThat(questions.answerTo(joining, without)).isNull();
     assertThat(questions.answerTo(joining, with)).isNotNull();
