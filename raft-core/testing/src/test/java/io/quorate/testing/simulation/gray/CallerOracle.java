@@ -17,7 +17,7 @@ enum CallerOracle {
   IN_ORDER;
 
   /** Longest wait of a plain command behind those whose keys are off. */
-  static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
+  static final long KEY_WAIT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   Verdict judge(CallerHistory run) {
     return switch (this) {
@@ -67,27 +67,27 @@ enum CallerOracle {
   }
 
   private static Verdict inOrder(CallerHistory run) {
-    return inOrder(run.veteran(), patienceEnd(run)).and(inOrder(run.newcomer(), Long.MAX_VALUE));
+    return inOrder(run.veteran(), keyWaitEnd(run)).and(inOrder(run.newcomer(), Long.MAX_VALUE));
   }
 
   /** Returns the earliest time at which a plain command may pass one that waits for the keys. */
-  private static long patienceEnd(CallerHistory run) {
+  private static long keyWaitEnd(CallerHistory run) {
     Event event = run.plan().event();
     long timeout = run.plan().profile().timeout().toNanos();
-    if (event != Event.LATE_MEMBER && (event != Event.FIRST_START || timeout >= PATIENCE_NANOS)) {
+    if (event != Event.LATE_MEMBER && (event != Event.FIRST_START || timeout >= KEY_WAIT_NANOS)) {
       return Long.MAX_VALUE;
     }
     long firstWait =
         run.veteran().stream().filter(Call::hasKey).mapToLong(Call::at).min().orElse(0);
-    return firstWait + Math.min(PATIENCE_NANOS, timeout / 3);
+    return firstWait + Math.min(KEY_WAIT_NANOS, timeout / 3);
   }
 
-  private static Verdict inOrder(List<Call> calls, long patienceEnd) {
+  private static Verdict inOrder(List<Call> calls, long keyWaitEnd) {
     List<Call> applied = calls.stream().filter(Call::hasSucceeded).toList();
     for (int i = 0; i < applied.size(); i++) {
       Call first = applied.get(i);
       for (Call later : applied.subList(i + 1, applied.size())) {
-        boolean mayPass = first.hasKey() && !later.hasKey() && later.end() >= patienceEnd;
+        boolean mayPass = first.hasKey() && !later.hasKey() && later.end() >= keyWaitEnd;
         if (later.index() <= first.index() && !mayPass) {
           return Verdict.failed(later.at(), first + ", but behind it " + later);
         }

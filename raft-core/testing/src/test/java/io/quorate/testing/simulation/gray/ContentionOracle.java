@@ -35,7 +35,7 @@ enum ContentionOracle {
     long usual = run.of(Role.BEFORE).mapToLong(Command::nanos).max().orElseThrow();
     return switch (this) {
       case CAUSE_AROSE -> causeArose(run);
-      case UNHARMED -> succeedWithin(usual + HARMLESS_NANOS, patienceEnd(run), run, Role.BYSTANDER);
+      case UNHARMED -> succeedWithin(usual + HARMLESS_NANOS, keyWaitEnd(run), run, Role.BYSTANDER);
       case FAIR_TURNS -> {
         long limit = MAX_ROUNDS * (round(run) + ContentionRun.SLOW_CALL_NANOS);
         yield succeedWithin(limit, run, Role.BYSTANDER).and(succeedWithin(limit, run, Role.BUSY));
@@ -76,10 +76,10 @@ enum ContentionOracle {
   }
 
   /** Returns the time until which a bystander may wait behind commands with keys, or 0. */
-  private static long patienceEnd(Contention run) {
+  private static long keyWaitEnd(Contention run) {
     return run.plan().cause() == Cause.KEYS_OFF
         ? run.of(Role.CAUSE).mapToLong(Command::at).min().orElseThrow()
-            + CallerOracle.PATIENCE_NANOS
+            + CallerOracle.KEY_WAIT_NANOS
         : 0;
   }
 

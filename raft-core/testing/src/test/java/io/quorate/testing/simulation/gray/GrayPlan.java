@@ -110,8 +110,9 @@ record GrayPlan(
     long bytesPerSecond =
         (long) steady.perSecond * steady.commandBytes * between(random, 78, 90) / 100;
     GrayFault thin = new GrayFault(fault.kind(), bytesPerSecond, fault.target(), fault.direction());
-    Calls impatient = new Calls(Duration.ofMillis(between(random, 1_000, 2_000)), calls.isRemote);
-    return new GrayPlan(seed, thin, shape, steady, impatient, seconds, episodes);
+    Calls shortTimeouts =
+        new Calls(Duration.ofMillis(between(random, 1_000, 2_000)), calls.isRemote);
+    return new GrayPlan(seed, thin, shape, steady, shortTimeouts, seconds, episodes);
   }
 
   /**
@@ -124,12 +125,13 @@ record GrayPlan(
           seed, fault.uneven(fault.amount()), shape, load, calls, seconds, episodes);
     }
     int millis = between(random, 1_500, 2_500);
-    Calls impatient = new Calls(Duration.ofMillis(between(random, 1_000, 3_000)), calls.isRemote);
+    Calls shortTimeouts =
+        new Calls(Duration.ofMillis(between(random, 1_000, 3_000)), calls.isRemote);
     // The servers take no snapshots, so a long run needs few and small commands.
     Load light = new Load(
         load.routing, Math.min(load.perSecond, 10), load.readPercent, 100, load.busyGroups);
     int longer = Math.max(seconds, UNEVEN_SECONDS / shape.groups);
-    return new GrayPlan(seed, fault.uneven(millis), shape, light, impatient, longer, 1);
+    return new GrayPlan(seed, fault.uneven(millis), shape, light, shortTimeouts, longer, 1);
   }
 
   GrayPlan with(Routing routing, Calls other) {
