@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *   from         to           when
  *   CALM         WAITING      work has waited for a fifth of the request timeout
- *   any          DISTRUSTING  {@link WaitVerdict} blames the leader, and {@link WaitBackoff} agrees
+ *   any          DISTRUSTING  {@link WaitVerdict} finds the leader slow; {@link WaitBackoff} agrees
  *   DISTRUSTING  CHALLENGING  this voter's promise has ended, and preferred voters had their turn
  *   any          an earlier   the reason has passed, or the follower has left its leader
  * </pre>
@@ -147,7 +147,7 @@ final class WaitCheck {
     boolean follows = leaderToFollow() != null;
     boolean distrusts = follows
         && state.options.electionTimers()
-        && verdict.blamesLeader(state.now)
+        && verdict.findsLeaderSlow(state.now)
         && backoff.allowsReplacement(state.contact::isLeader, state.now);
     state.contact.distrustIn(distrusts ? state.currentTerm : -1);
     if (!distrusts) {

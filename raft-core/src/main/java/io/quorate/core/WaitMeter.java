@@ -176,7 +176,7 @@ final class WaitMeter implements WaitFacts, WaitVerdict.Meter {
   }
 
   /**
-   * Returns the wait for which the leader may be to blame. It ends at the leader's last whole
+   * Returns the wait that a slow leader may have caused. It ends at the leader's last whole
    * message, because the next one may be a large command. Requests count only once they fail,
    * because they also wait in their own queue when a healthy group works at its highest rate.
    */

@@ -6,7 +6,7 @@ import static io.quorate.core.api.WaitLimits.NEVER;
 import io.quorate.core.api.WaitLimits;
 
 /**
- * Decides whether the leader is to blame for the waits of a follower. Only a follower whose callers
+ * Decides whether a slow leader causes the waits of a follower. Only a follower whose callers
  * suffer comes to that verdict alone, because slow commits may be a bulk load with long timeouts. A
  * short wait is enough to join the challenge of another voter.
  *
@@ -24,7 +24,7 @@ import io.quorate.core.api.WaitLimits;
 public final class WaitVerdict {
   /** The waits of a follower as of the last flush, in nanoseconds. */
   public interface Meter {
-    /** Returns the wait for which the leader may be to blame. */
+    /** Returns the wait that a slow leader may have caused. */
     long forLeader();
 
     /** Returns the same for commits alone. */
@@ -115,7 +115,7 @@ public final class WaitVerdict {
     }
   }
 
-  public boolean blamesLeader(long now) {
+  public boolean findsLeaderSlow(long now) {
     // After a pause of all servers, everything is late for a moment.
     boolean staysLate = lateSince != NEVER && now - lateSince >= limits.prompt();
     boolean isCongested = now - congestedAt < limits.slow();
