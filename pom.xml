@@ -363,13 +363,11 @@
             <quiet>true</quiet>
             <!-- The plugin does not notice changed sources. An option that changes makes it run again. -->
             <additionalJOption>-J-Dbuild.started=${maven.build.timestamp}</additionalJOption>
-            <!-- A jar has no manual beside it, so its links to the guides lead to the site. -->
-            <additionalOptions>
-              <additionalOption>-Xdocrootparent ${project.url}</additionalOption>
-            </additionalOptions>
             <!-- Links to other documentation would need the Internet. -->
             <detectJavaApiLink>false</detectJavaApiLink>
             <detectLinks>false</detectLinks>
+            <!-- Links to other modules would lead to folders below the project's URL, which the site does not have. -->
+            <detectOfflineLinks>false</detectOfflineLinks>
             <tags>
               <tag>
                 <name>apiNote</name>

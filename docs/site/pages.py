@@ -56,11 +56,27 @@ def on_files(files, config):
     for file in Path(os.environ["MERMAID"]).iterdir():
         added["assets/mermaid/" + file.name] = file
     for file in JAVADOC.rglob("*"):
-        if file.is_file():
+        if file.suffix == ".html":
+            name = "api/" + file.relative_to(JAVADOC).as_posix()
+            files.append(File.generated(config, name, content=link_guides(file.read_text("utf-8"), name)))
+        elif file.is_file():
             # The licences of the Javadoc's scripts are in Markdown, but are no pages of the manual.
             added["api/" + re.sub(r"\.md$", ".txt", file.relative_to(JAVADOC).as_posix())] = file
     for name, file in added.items():
         files.append(File.generated(config, name, abs_src_path=str(file)))
+
+
+def link_guides(html, source):
+    """Links the pages that the Javadoc names. The sources have no such links, because a jar has no manual beside it."""
+
+    def link(code):
+        name = name_on_site(ROOT / code[1])
+        if not name:
+            log.warning("%s names %s, which is not in the manual", source, code[1])
+            return code[0]
+        return f'<a href="{get_relative_url(name.removesuffix(".md") + ".html", source)}">{code[1]}</a>'
+
+    return re.sub(r"<code>(docs/[\w/-]+\.md)</code>", link, html)
 
 
 def on_page_markdown(markdown, page, **_):

@@ -99,8 +99,6 @@
         <artifactId>maven-javadoc-plugin</artifactId>
         <configuration>
           <excludePackageNames>io.quorate.cli.*</excludePackageNames>
-          <!-- The API names no type of another module, and a link to an automatic module can cause a warning. -->
-          <detectOfflineLinks>false</detectOfflineLinks>
         </configuration>
       </plugin>
       <plugin>

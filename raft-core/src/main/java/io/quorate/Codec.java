@@ -14,7 +14,7 @@ import java.util.function.Function;
  * Codec<Command> commands = Codec.serializing(Command::toByteArray, Command::parseFrom);
  * }</pre>
  *
- * <p>Guide: <a href="{@docRoot}/../use/state-machines.html">docs/use/state-machines.md</a>.
+ * <p>Guide: {@code docs/use/state-machines.md}.
  *
  * <p>If a method throws an exception, the caller of {@link RaftNode#propose} gets a
  * {@link CommandFailedException} that contains it.

@@ -29,7 +29,7 @@ import java.util.Set;
  * }
  * }</pre>
  *
- * <p>Guide: <a href="{@docRoot}/../use/databases.html">docs/use/databases.md</a>.
+ * <p>Guide: {@code docs/use/databases.md}.
  *
  * <h2>Batches</h2>
  *

@@ -19,8 +19,7 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>Guide: <a
- * href="{@docRoot}/../operate/troubleshooting.html">docs/operate/troubleshooting.md</a>.
+ * <p>Guide: {@code docs/operate/troubleshooting.md}.
  *
  * <p>If the exception persists, read the cause in its message. For too many open requests, send
  * fewer at once, or raise {@link RaftConfig.Builder#maxPendingBytes} or the client's

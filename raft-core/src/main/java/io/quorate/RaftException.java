@@ -19,8 +19,7 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>Guide: <a
- * href="{@docRoot}/../operate/troubleshooting.html">docs/operate/troubleshooting.md</a>.
+ * <p>Guide: {@code docs/operate/troubleshooting.md}.
  *
  * <h2>Whether to propose a command again</h2>
  *
@@ -45,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * <h2>Corner cases</h2>
  *
  * A request can also fail with an {@code OutOfMemoryError}, after which a command may or may not
- * take effect. See <a href="{@docRoot}/../operate/deployment.html">docs/operate/deployment.md</a>.
+ * take effect. See {@code docs/operate/deployment.md}.
  */
 public abstract sealed class RaftException extends RuntimeException
     permits NotLeaderException,

@@ -61,7 +61,7 @@ import org.jspecify.annotations.Nullable;
  * node.read(counter::value).thenAccept(System.out::println);
  * }</pre>
  *
- * <p>Guide: <a href="{@docRoot}/../tutorial.html">docs/tutorial.md</a>.
+ * <p>Guide: {@code docs/tutorial.md}.
  *
  * <h2>Futures</h2>
  *

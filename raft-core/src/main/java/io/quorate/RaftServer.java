@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * RaftNode<Put, String> map = server.node(2, new KeyValues(), puts).start();
  * }</pre>
  *
- * <p>Guide: <a href="{@docRoot}/../use/groups.html">docs/use/groups.md</a>.
+ * <p>Guide: {@code docs/use/groups.md}.
  *
  * <p>Each group replicates one state machine, and has a group id. The group has its own members
  * among the servers, its own leader and its own log. Use the same group id on all of its members.

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>Guide: <a href="{@docRoot}/../use/state-machines.html">docs/use/state-machines.md</a>.
+ * <p>Guide: {@code docs/use/state-machines.md}.
  *
  * <h2>Determinism</h2>
  *

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>Guide: <a href="{@docRoot}/../use/timers.html">docs/use/timers.md</a>.
+ * <p>Guide: {@code docs/use/timers.md}.
  *
  * <p>All servers call {@link #onTime} at the same place in the log: before the first entry whose
  * {@linkplain Entry#time time} has reached the deadline. So no command sees what has expired. If no

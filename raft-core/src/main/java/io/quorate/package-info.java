@@ -43,7 +43,7 @@
  * <p>As long as a quorum, which is a majority of the voters, is running, the state is available and
  * no acknowledged command is lost.
  *
- * <p>Guide: <a href="{@docRoot}/../tutorial.html">docs/tutorial.md</a>.
+ * <p>Guide: {@code docs/tutorial.md}.
  *
  * <h2>Where to read on</h2>
  *

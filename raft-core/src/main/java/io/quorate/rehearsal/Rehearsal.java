@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * Rehearsal.of(Path.of("copy-of-data")).run(old, Release.ofThisJvm()).requireSame();
  * }</pre>
  *
- * <p>Guide: <a href="{@docRoot}/../operate/rehearsal.html">docs/operate/rehearsal.md</a>.
+ * <p>Guide: {@code docs/operate/rehearsal.md}.
  *
  * <p>The rehearsal compares the result and the {@linkplain StateMachine#digest digest} after each
  * command. It samples a slow digest, and compares snapshots if there is none. It also lets each

@@ -18,7 +18,7 @@ import io.quorate.json.format.StoredJson;
  *         .build();
  * }</pre>
  *
- * <p>Guide: <a href="{@docRoot}/../use/json.html">docs/use/json.md</a>.
+ * <p>Guide: {@code docs/use/json.md}.
  *
  * <h2>What is stored</h2>
  *

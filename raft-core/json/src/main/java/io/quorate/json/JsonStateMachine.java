@@ -29,7 +29,7 @@ import java.io.InputStream;
  * }
  * }</pre>
  *
- * <p>Guide: <a href="{@docRoot}/../use/json.html">docs/use/json.md</a>.
+ * <p>Guide: {@code docs/use/json.md}.
  *
  * <h2>Rules for the state</h2>
  *

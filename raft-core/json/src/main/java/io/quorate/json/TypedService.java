@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>Guide: <a href="{@docRoot}/../use/typed-commands.html">docs/use/typed-commands.md</a>.
+ * <p>Guide: {@code docs/use/typed-commands.md}.
  *
  * <p>The state follows the rules of {@link JsonStateMachine}, and the records and their results
  * those of {@link JsonCodec}. A service is immutable, and each {@code with} method returns a copy.

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
  * new RaftMeters(node).bindTo(registry);
  * }</pre>
  *
- * <p>Guide: <a href="{@docRoot}/../operate/monitoring.html">docs/operate/monitoring.md</a>.
+ * <p>Guide: {@code docs/operate/monitoring.md}.
  *
  * <p>Each meter has the tag {@code node} with the id of the server. If a registry gets several
  * nodes of one server, give each of them a tag that tells them apart, for example

@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>Guide: <a href="{@docRoot}/../use/sqlite.html">docs/use/sqlite.md</a>.
+ * <p>Guide: {@code docs/use/sqlite.md}.
  *
  * <p>Keep the whole state in the database, because fields of a subclass are neither rolled back nor
  * part of a snapshot. The node closes the database. If no node has started, call {@link #onClosed}.

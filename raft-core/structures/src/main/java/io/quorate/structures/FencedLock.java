@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>Guide: <a href="{@docRoot}/../use/locks.html">docs/use/locks.md</a>.
+ * <p>Guide: {@code docs/use/locks.md}.
  *
  * <p>The holder is a thread. Its process renews the {@linkplain Structures.Builder#lease lease} in
  * the background. The lock is lost if the process is paused or cut off for about a lease, if the

@@ -23,7 +23,7 @@ import java.util.function.Consumer;
  * });
  * }</pre>
  *
- * <p>Guide: <a href="{@docRoot}/../use/locks.html">docs/use/locks.md</a>.
+ * <p>Guide: {@code docs/use/locks.md}.
  *
  * <p>Candidates lead in the order of their arrival. The leader has nothing to do with the leader of
  * the Raft group, and stays when that changes. It has a lease and a fencing token like the holder

@@ -27,7 +27,7 @@ import java.util.function.Function;
  *     send(handle.getFence()).whenComplete((sent, failure) -> handle.releaseAsync()));
  * }</pre>
  *
- * <p>Guide: <a href="{@docRoot}/../use/locks.html">docs/use/locks.md</a>.
+ * <p>Guide: {@code docs/use/locks.md}.
  *
  * <p>It shares its name, its tokens and its queue with the {@link FencedLock} of that name, whose
  * queries also tell about handles. It is not reentrant. Anybody who knows the name and the token

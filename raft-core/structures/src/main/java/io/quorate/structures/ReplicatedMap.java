@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * settings.put("colour", "red");
  * }</pre>
  *
- * <p>Guide: <a href="{@docRoot}/../use/maps.html">docs/use/maps.md</a>.
+ * <p>Guide: {@code docs/use/maps.md}.
  *
  * <p>A key has 1 to 1,024 bytes in UTF-8. A value is never null, and has at most 1 MiB. Values are
  * compared by their bytes, so prefer {@link #compareAndSet} if equal values can have different

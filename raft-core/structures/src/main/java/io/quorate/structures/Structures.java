@@ -49,7 +49,7 @@ import org.jspecify.annotations.Nullable;
  * long order = structures.counter("orders").incrementAndGet();
  * }</pre>
  *
- * <p>Guide: <a href="{@docRoot}/../use/locks.html">docs/use/locks.md</a>.
+ * <p>Guide: {@code docs/use/locks.md}.
  *
  * <p>Other processes use {@link RemoteStructures}. A structure needs no creation, and its name has
  * 1 to 255 bytes in UTF-8. Each kind of structure has its own names. A name of another length

@@ -50,7 +50,7 @@ import java.util.function.UnaryOperator;
  * assert cluster.read(Counter::value) == 12;
  * }</pre>
  *
- * <p>Guide: <a href="{@docRoot}/../use/testing.html">docs/use/testing.md</a>.
+ * <p>Guide: {@code docs/use/testing.md}.
  *
  * <p>The network is simulated, and the disks are in memory. The cluster uses no sockets or threads,
  * and no files except after {@link #startOnDisk}. The same seed always gives the same run.

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class LinksTest {
   private static final Pattern QUOTED_HEADING =
       Pattern.compile("\\\\\"([^\"]+)\\\\\" in docs/\\S+\\.md");
-  private static final Pattern GUIDE = Pattern.compile("\\{@docRoot}/\\.\\./([^\"]+)");
+  private static final Pattern GUIDE = Pattern.compile("\\{@code (docs/\\S+\\.md)}");
 
   @Test
   @DisplayName("every link within the repository leads to a file, and its anchor to a heading")
@@ -38,13 +38,21 @@ class LinksTest {
   }
 
   @Test
-  @DisplayName("every link from the Javadoc to the manual leads to a page")
+  @DisplayName("every page that the Javadoc names exists")
   void guides() {
-    Page start = Page.named("docs/README.md");
+    Page start = Page.named("README.md");
 
     assertThat(mainSources().flatMap(source -> Page.groups(GUIDE, source).stream()))
         .isNotEmpty()
-        .allMatch(link -> link.contains(".html") && resolves(start, link.replace(".html", ".md")));
+        .allMatch(page -> resolves(start, page));
+  }
+
+  @Test
+  @DisplayName("the Javadoc links to nothing beside it, because its jars have no manual there")
+  void noLinksOutOfTheJavadoc() {
+    assertThat(mainSources().flatMap(String::lines))
+        .filteredOn(line -> line.contains("{@docRoot}/.."))
+        .isEmpty();
   }
 
   private static boolean resolves(Page page, String link) {

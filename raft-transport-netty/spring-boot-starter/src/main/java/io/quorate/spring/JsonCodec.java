@@ -9,7 +9,7 @@ import org.springframework.core.ResolvableType;
  * The starter's default codec, also for remote clients and tests. It has the bytes and the rules of
  * {@link io.quorate.json.JsonCodec}, and logs its warnings under the name of this class.
  *
- * <p>Guide: <a href="{@docRoot}/../use/json.html">docs/use/json.md</a>.
+ * <p>Guide: {@code docs/use/json.md}.
  */
 public final class JsonCodec {
   private JsonCodec() {}

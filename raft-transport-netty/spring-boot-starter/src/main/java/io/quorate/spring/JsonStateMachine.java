@@ -15,7 +15,7 @@ import org.springframework.core.ResolvableType;
  * {@link JsonCodec}. It has the snapshots, the digest and the rules for the state of
  * {@link io.quorate.json.JsonStateMachine}, and logs its warnings under the name of this class.
  *
- * <p>Guide: <a href="{@docRoot}/../use/json.html">docs/use/json.md</a>.
+ * <p>Guide: {@code docs/use/json.md}.
  *
  * @param <S> type of the state
  * @param <C> type of the commands

@@ -16,7 +16,7 @@ import java.lang.annotation.Target;
  * void sendReport() { ... }
  * }</pre>
  *
- * <p>Guide: <a href="{@docRoot}/../use/spring-boot.html">docs/use/spring-boot.md</a>.
+ * <p>Guide: {@code docs/use/spring-boot.md}.
  *
  * <p>The leader is that of the application's node. If the application has no node or several, it is
  * that of the group of the structures. With {@code quorate.client.servers}, the instances with the

@@ -23,7 +23,7 @@
  * it. For locks, inject {@code Structures}, and for a job that runs on one server, use
  * {@link io.quorate.spring.LeaderOnly}.
  *
- * <p>Guide: <a href="{@docRoot}/../use/spring-boot.html">docs/use/spring-boot.md</a>.
+ * <p>Guide: {@code docs/use/spring-boot.md}.
  *
  * <h2>Waits for locks at a shutdown</h2>
  *

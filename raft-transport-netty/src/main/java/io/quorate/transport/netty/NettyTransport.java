@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  *     .build();
  * }</pre>
  *
- * <p>Guide: <a href="{@docRoot}/../operate/deployment.html">docs/operate/deployment.md</a>.
+ * <p>Guide: {@code docs/operate/deployment.md}.
  *
  * <p>Safe for use by any thread.
  *

@@ -87,7 +87,7 @@ import org.jspecify.annotations.Nullable;
  * client.query(VALUE).thenAccept(System.out::println);
  * }</pre>
  *
- * <p>Guide: <a href="{@docRoot}/../use/clients.html">docs/use/clients.md</a>.
+ * <p>Guide: {@code docs/use/clients.md}.
  *
  * <p>The servers must allow clients; see {@link io.quorate.RaftNode.Builder#clients}.
  *

@@ -18,9 +18,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of a server from properties. <a
- * href="{@docRoot}/../operate/configuration.html">docs/operate/configuration.md</a> lists the
- * names.
+ * The settings of a server from properties. {@code docs/operate/configuration.md} lists the names.
  *
  * <pre>{@code
  * id = n1
