@@ -392,7 +392,7 @@ final class NodeState {
   void awaitTurn() {
     restartElectionTimer();
     if (isFirstAttempt()) {
-      electionDeadline = turn();
+      electionDeadline = turn(/* followsTimeout= */ true);
     }
   }
 
@@ -401,14 +401,20 @@ final class NodeState {
     if (isFirstAttempt() && !hasYielded) {
       long delayNanos = preferred() * (options.electionTimeout() / 4);
       earliestElection = Math.max(now, contact.promisedUntil()) + delayNanos;
-      electionDeadline = Math.min(electionDeadline, turn());
+      electionDeadline = Math.min(electionDeadline, turn(contact.isPromised(now)));
     }
   }
 
-  private long turn() {
-    return earliestElection
-        + succession.delayOf(
-            self, configuration().voters(), options.electionTimeout(), options.heartbeatInterval());
+  /**
+   * Returns the time of this server's turn. Timeouts and promises end a little later on some
+   * voters, so a turn after them waits for a tenth of its length. The end of a process needs no
+   * such wait, because a voter answers again when it learns of it.
+   */
+  private long turn(boolean followsTimeout) {
+    List<NodeId> voters = configuration().voters();
+    long length = Succession.length(voters, options.electionTimeout(), options.heartbeatInterval());
+    long start = earliestElection + (followsTimeout ? length / 10 : 0);
+    return start + succession.turnOf(self, voters) * length;
   }
 
   /** Returns whether this server waits for its turn, or asks for pre-votes in it. */

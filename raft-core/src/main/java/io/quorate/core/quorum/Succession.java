@@ -20,13 +20,8 @@ public record Succession(NodeId leader, long rotation) {
     return Math.floorMod(place - ((hash * size) >>> 32), size);
   }
 
-  /**
-   * Returns the wait for a voter's turn. All turns fit in the shortest wait for a preferred voter.
-   * The first one waits a little too, so that the others have also noticed the loss.
-   */
-  public long delayOf(NodeId voter, List<NodeId> voters, long electionTimeout, long heartbeat) {
-    long share = electionTimeout / 4 / Math.max(1, voters.size());
-    long step = Math.min(heartbeat, share);
-    return step / 10 + turnOf(voter, voters) * step;
+  /** Returns the length of a turn. All turns fit in the shortest wait for a preferred voter. */
+  public static long length(List<NodeId> voters, long electionTimeout, long heartbeat) {
+    return Math.min(heartbeat, electionTimeout / 4 / Math.max(1, voters.size()));
   }
 }
