@@ -69,6 +69,7 @@ public final class RunningTransport {
       throws IOException {
     this.settings = settings;
     ClusterProof.prepare();
+    FailoverClasses.load();
     String name = "quorate-net-" + self;
     ScheduledExecutorService tlsThreads = Threads.tls(name);
     TlsLayer tls = TlsLayer.of(settings.tls(), self, tlsThreads);
