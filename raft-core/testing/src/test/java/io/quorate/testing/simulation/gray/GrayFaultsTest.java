@@ -191,6 +191,13 @@ class GrayFaultsTest {
 
   @Test
   @Tag("slow")
+  @DisplayName("a follower catches up although the leader's links lose each batch of entries")
+  void lostEntries() {
+    assertThat(GrayMain.run(System.out::println, "700132").failures()).isEmpty();
+  }
+
+  @Test
+  @Tag("slow")
   @DisplayName("a distant follower with short timeouts stays ready although some reads take 2 s")
   void distantFollower() {
     assertThat(GrayMain.run(System.out::println, "20599").failures()).isEmpty();
