@@ -198,6 +198,13 @@ class GrayFaultsTest {
 
   @Test
   @Tag("slow")
+  @DisplayName("a follower serves although its links lose each batch of commands")
+  void lostCommands() {
+    assertThat(GrayMain.run(System.out::println, "700834").failures()).isEmpty();
+  }
+
+  @Test
+  @Tag("slow")
   @DisplayName("a distant follower with short timeouts stays ready although some reads take 2 s")
   void distantFollower() {
     assertThat(GrayMain.run(System.out::println, "20599").failures()).isEmpty();
