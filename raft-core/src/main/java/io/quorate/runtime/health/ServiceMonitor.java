@@ -225,7 +225,8 @@ public final class ServiceMonitor {
     if (replaced != null) {
       shared.onReplaced(replaced, now);
     }
-    boolean isLoopLate = now - dueAt >= limits.prompt();
+    // A step takes two batches, so it is slow once a batch is not prompt. Half of that is planned.
+    boolean isLoopLate = now - dueAt >= limits.prompt() / 2;
     // A late loop may not have seen yet that the other servers wait too.
     if ((waits.groupSlowAt() == now && core.leader() != null) || isLoopLate) {
       shared.onGroupSlow(now);
@@ -233,10 +234,12 @@ public final class ServiceMonitor {
     boolean isSlow = (areFailing || isLoopLate) && ofRequests >= limits.slow();
     long inVain = Math.max(commands.failingFor(isSlow, now), reads.failingFor(isSlow, now));
     // A read on a healthy but distant follower can take three round trips, so a peak proves
-    // nothing. Nor does the dip after an election, which restarts the wait for answers.
+    // nothing. Nor does the dip after an election, which restarts the wait for answers, or that of
+    // a slow step whenever it ends a batch. The others' answers at the peak count for that long.
+    long dipAt = waits.ofSlowestStep() >= limits.prompt() ? Math.max(termAt, slowSince) : termAt;
     if (isSlow) {
       slowSince = Math.min(slowSince, now);
-    } else if (now - termAt >= limits.late()) {
+    } else if (now - dipAt >= limits.late()) {
       slowSince = Long.MAX_VALUE;
     }
     boolean staysSlow = isLoopLate || now - slowSince >= limits.prompt();

@@ -205,6 +205,13 @@ class GrayFaultsTest {
 
   @Test
   @Tag("slow")
+  @DisplayName("a server whose requests all fail is not ready if its steps often just reach 2 s")
+  void stepsAtTheLimit() {
+    assertThat(GrayMain.run(System.out::println, "700063", "700163").failures()).isEmpty();
+  }
+
+  @Test
+  @Tag("slow")
   @DisplayName("a distant follower with short timeouts stays ready although some reads take 2 s")
   void distantFollower() {
     assertThat(GrayMain.run(System.out::println, "20599").failures()).isEmpty();
