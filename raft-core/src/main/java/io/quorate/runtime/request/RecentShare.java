@@ -26,8 +26,8 @@ public final class RecentShare {
   }
 
   /**
-   * Returns the bad part in percent. It is 0 if there was only one short incident, or none for 15
-   * seconds, or if the whole is less than the minimum.
+   * Returns the bad part in percent. It is 0 if there was only one short incident, or none for 10
+   * to 15 seconds, or if the whole is less than the minimum.
    *
    * @param noise bad part of five seconds that is not yet an incident
    */

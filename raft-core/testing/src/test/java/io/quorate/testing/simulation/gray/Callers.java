@@ -14,6 +14,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** The callers of the servers. They never repeat a failed request. */
@@ -73,26 +74,29 @@ final class Callers {
     if (!servers.isEmpty()) {
       GrayServer server = servers.get(random.nextInt(servers.size()));
       int group = random.nextInt(load.busyGroups());
-      CompletableFuture<?> outcome = call(server, group, proposal);
+      AtomicBoolean isSent = new AtomicBoolean(true);
+      CompletableFuture<?> outcome = call(server, group, proposal, isSent);
       int before = moves;
       CompletableFuture<?> unused = outcome.whenComplete(
           (result, failure) -> moves += failure != null && moves == before ? 1 : 0);
       requests.add(
-          new Request(cluster.time().now(), server.id(), group, proposal == null, outcome));
+          new Request(cluster.time().now(), server.id(), group, proposal == null, isSent, outcome));
     }
   }
 
-  private CompletableFuture<?> call(GrayServer server, int group, @Nullable Bytes proposal) {
+  private CompletableFuture<?> call(
+      GrayServer server, int group, @Nullable Bytes proposal, AtomicBoolean isSent) {
     RaftNode<Bytes, Long> node = server.node(group);
     if (proposal == null) {
       return node.read(() -> 0, calls.timeout());
     } else if (!calls.isRemote() || group > 0) {
       return node.propose(proposal, calls.timeout());
     }
+    isSent.set(false);
     return clients
         .computeIfAbsent(
             server.id(), id -> new SimulatedClient(cluster, id, CallerProfile.DEFAULT.roundTrip()))
-        .propose(proposal, calls.timeout());
+        .propose(proposal, calls.timeout(), () -> isSent.set(true));
   }
 
   List<Request> requestsSince(long at) {

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -38,8 +39,18 @@ record Episode(
 
   static final long PROBE_INTERVAL = TimeUnit.SECONDS.toNanos(1);
 
-  /** A command or a linearizable read, and the time at which it began. */
-  record Request(long at, NodeId server, int group, boolean isRead, CompletableFuture<?> outcome) {
+  /**
+   * A command or a linearizable read, and the time at which it began.
+   *
+   * @param isSent whether it has left the queue of its remote client, if it has one
+   */
+  record Request(
+      long at,
+      NodeId server,
+      int group,
+      boolean isRead,
+      AtomicBoolean isSent,
+      CompletableFuture<?> outcome) {
     boolean hasSucceeded() {
       return outcome.isDone() && !outcome.isCompletedExceptionally();
     }

@@ -68,13 +68,17 @@ final class FindingOracles {
     return verdict;
   }
 
-  /** Demands a finding once a tenth of a server's requests have failed for half a minute. */
+  /**
+   * Demands a finding once a tenth of a server's requests have failed for half a minute. As the
+   * manual says, a server cannot count those that time out in the queue of a client.
+   */
   static Verdict timeoutsAreReported(Episode episode) {
     Verdict verdict = Verdict.UNCONCERNED;
     for (Probe probe : episode.probes()) {
       long from = probe.at() - episode.plan().calls().timeout().toNanos() - HALF_A_MINUTE;
       for (NodeId server : probe.reports().keySet()) {
-        Predicate<Request> isOwn = request -> request.server().equals(server);
+        Predicate<Request> isOwn =
+            request -> request.server().equals(server) && request.isSent().get();
         if (from >= episode.begin() && failsThroughout(episode, isOwn, from)) {
           if (probe.findings().findAny().isEmpty()
               && hadBacklog(episode, probe)

@@ -120,8 +120,9 @@ class GrayFaultsTest {
     Episode real = play(Kind.THIN_LINK, 25_000, Target.LEADER);
     CompletableFuture<?> timeout = CompletableFuture.failedFuture(new TimeoutException());
     List<Request> withoutReads = real.requests().stream()
-        .map(any ->
-            any.isRead() ? new Request(any.at(), any.server(), any.group(), true, timeout) : any)
+        .map(any -> any.isRead()
+            ? new Request(any.at(), any.server(), any.group(), true, any.isSent(), timeout)
+            : any)
         .toList();
 
     assertTellsApart(
@@ -208,6 +209,13 @@ class GrayFaultsTest {
   @DisplayName("a server whose requests all fail is not ready if its steps often just reach 2 s")
   void stepsAtTheLimit() {
     assertThat(GrayMain.run(System.out::println, "700063", "700163").failures()).isEmpty();
+  }
+
+  @Test
+  @Tag("slow")
+  @DisplayName("a server need not report the commands that overloaded clients never send")
+  void shedByClients() {
+    assertThat(GrayMain.run(System.out::println, "700338").failures()).isEmpty();
   }
 
   @Test
