@@ -53,7 +53,7 @@ final class CanonicalForm {
               "electionTimeoutExtension",
               "admission",
               "placedIn",
-              "place",
+              "localMembership",
               "clocks")),
       // A server's clock moves only for its own heartbeats. The next heartbeat is always one
       // interval away, and all heartbeats of a run together take far less time than an election
