@@ -38,11 +38,15 @@ final class Voting {
   /** Last pre-vote, if this server has refused or deferred it for the sake of its leader. */
   private @Nullable PreVote heldBack;
 
+  /** Time of the last pre-vote. */
+  private long askedAt;
+
   Voting(NodeState state) {
     this.state = state;
   }
 
   void onPreVote(PreVote request) {
+    askedAt = state.now;
     // On slow links and disks an election outlasts a turn, so the next turn would split the votes.
     // A server yields only once, because the candidate may be unable to hear the answers (E31).
     if (answer(request) && state.isFirstAttempt() && !state.hasYielded && isAhead(request)) {
@@ -67,7 +71,11 @@ final class Voting {
   /** Answers a candidate again that noticed the loss earlier, and may have given up since. */
   void onLeaderGone() {
     if (heldBack != null && state.isFirstAttempt() && state.role.leader() == null) {
-      answer(heldBack);
+      if (state.now - askedAt < state.options.heartbeatInterval()) {
+        onPreVote(heldBack);
+      } else {
+        answer(heldBack); // An old request says nothing about this election.
+      }
     }
   }
 

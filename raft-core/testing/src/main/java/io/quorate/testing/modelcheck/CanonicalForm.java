@@ -67,7 +67,7 @@ final class CanonicalForm {
       entry("LeadershipTransfer", List.of("deadline", "askedAt")),
       entry("FullDisks", List.of("handOverAt")),
       // No server learns that a process has ended.
-      entry("Voting", List.of("heldBack")),
+      entry("Voting", List.of("heldBack", "askedAt")),
       entry("Election", List.of("askAgainAt", "askedAt")),
       // No time passes on a follower. A duplicate stands for the repetition of its question.
       entry("Reading", List.of("repeatAt")),
