@@ -243,7 +243,7 @@ class GrayFaultsTest {
   @Tag("thorough")
   @DisplayName("a leader whose backlog grows slowly hands over at the limit")
   void slowlyGrowingBacklog() {
-    assertThat(GrayMain.run(System.out::println, "20903").failures()).isEmpty();
+    assertThat(GrayMain.run(System.out::println, "20903", "701117").failures()).isEmpty();
   }
 
   @Test

@@ -31,10 +31,8 @@ record LesserSlowness(Episode episode) {
     }
     Probe probe = episode.probeBefore(request);
     int group = request.group();
-    return probe
-            .leader(group)
-            .filter(leader -> leader.self().equals(sick()) && backlog(leader) <= Episode.TIMEOUT)
-            .isPresent()
+    return probe.leader(group).filter(leader -> leader.self().equals(sick())).isPresent()
+        && !hasLongBacklog(number(probe), group)
         && IntStream.rangeClosed(0, number(probe) - WINDOW)
             .noneMatch(earlier -> commitsTooSlowly(earlier, group));
   }
@@ -59,10 +57,14 @@ record LesserSlowness(Episode episode) {
         && episode.plan().calls().timeout().toNanos() < Episode.TIMEOUT;
   }
 
-  private long backlog(RaftStatus leader) {
-    return episode.fault().kind() == GrayFault.Kind.SLOW_MACHINE
-        ? (leader.commitIndex() - leader.lastApplied()) * episode.fault().nanos()
-        : 0;
+  /** Returns whether the sick server has needed over a request timeout for this probe's backlog. */
+  private boolean hasLongBacklog(int probe, int group) {
+    int later = Math.min(probe + WINDOW, episode.probes().size() - 1);
+    return waits(
+        later,
+        later - probe,
+        own(group, RaftStatus::commitIndex),
+        own(group, RaftStatus::lastApplied));
   }
 
   /** Returns whether a step of the sick server was too slow at one of these probes. */
