@@ -75,6 +75,7 @@ record LesserSlowness(Episode episode) {
     return IntStream.rangeClosed(first, last)
         .anyMatch(probe -> commitsTooSlowly(probe, group)
             || isTooSlow(probe, committed, own(group, RaftStatus::lastApplied))
+            || isTooSlow(probe, committedAnywhere, committed)
             || waits(probe, LASTING, committedAnywhere, committed));
   }
 
