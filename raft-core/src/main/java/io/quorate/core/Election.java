@@ -32,7 +32,7 @@ final class Election {
   /** Time at which to ask again for the missing pre-votes or votes, or Long.MAX_VALUE. */
   private long askAgainAt;
 
-  /** Time of the first requests for pre-votes, or for votes once its own vote was durable. */
+  /** Time at which this candidate's vote was durable, and its first requests left. */
   private long askedAt;
 
   private boolean isByTransfer;
@@ -165,7 +165,6 @@ final class Election {
     PreCandidate preCandidate = new PreCandidate(new VoteTally());
     state.become(preCandidate);
     preCandidate.tally().count(state.self, true);
-    askedAt = state.now;
     askForPreVotes(preCandidate);
     onPreVoteCounted(preCandidate);
   }
@@ -278,11 +277,9 @@ final class Election {
     } else if (response.term() > state.currentTerm) {
       state.enterTerm(response.term());
       state.become(new Follower(null));
-    } else if (state.role instanceof PreCandidate && state.isFirstAttempt()) {
-      // The voter may only notice the loss later. One of preview 7 must then be asked again.
-      long soon = askedAt + state.options.heartbeatInterval() / 10;
-      askAgainAt = state.now < soon ? soon : askAgainAt;
-    } else if (state.role instanceof PreCandidate preCandidate) {
+    } else if (state.role instanceof PreCandidate preCandidate
+        // In the first attempt, the voter may only notice the loss later, and is asked again.
+        && !state.isFirstAttempt()) {
       preCandidate.tally().count(response.from(), false);
       onPreVoteCounted(preCandidate);
     }

@@ -11,7 +11,9 @@ import static io.quorate.core.Server.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.api.CoreOptions;
+import io.quorate.core.api.Input;
 import io.quorate.message.PreVote;
+import io.quorate.message.PreVoteResponse;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;
 import io.quorate.model.LogId;
@@ -124,5 +126,18 @@ class OnlySuccessorTest {
     server = follower(OPTIONS.with(options -> options.electionTimers = false), voters(A, B, C));
 
     assertTimerStays(C, EntryId.NONE);
+  }
+
+  @Test
+  void aVoterWithoutTimersAnswersAgainWhenTheLeaderHasEnded() {
+    server = follower(OPTIONS.with(options -> options.electionTimers = false), voters(A, B, C));
+    server.receiveAppend(B, 1, LAST, 1);
+    ask(C, LAST);
+
+    server.step(new Input.ForgetLeader(B));
+
+    assertThat(sent(server.flush()))
+        .singleElement()
+        .matches(answer -> answer.to().equals(C) && ((PreVoteResponse) answer).granted());
   }
 }
