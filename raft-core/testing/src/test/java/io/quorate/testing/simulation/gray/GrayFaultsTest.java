@@ -220,6 +220,13 @@ class GrayFaultsTest {
 
   @Test
   @Tag("slow")
+  @DisplayName("a fault is repeated only after the delayed messages of the first one have arrived")
+  void repeatedDelay() {
+    assertThat(GrayMain.run(System.out::println, "710036", "710910").failures()).isEmpty();
+  }
+
+  @Test
+  @Tag("slow")
   @DisplayName("a distant follower with short timeouts stays ready although some reads take 2 s")
   void distantFollower() {
     assertThat(GrayMain.run(System.out::println, "20599").failures()).isEmpty();

@@ -50,6 +50,9 @@ final class GrayRun implements SimulatedNetwork.Observer {
   }
 
   private Episode playEpisode() throws IOException {
+    if (!episodes.isEmpty() && plan.fault().kind() == GrayFault.Kind.LATE_LINK) {
+      cluster.runFor(plan.fault().nanos()); // A server that still gets old messages cannot lead.
+    }
     cluster.placeLeaders();
     for (int i = 0; i < HEALTHY_PROBES; i++) {
       callers.runAfter(cluster.probe());

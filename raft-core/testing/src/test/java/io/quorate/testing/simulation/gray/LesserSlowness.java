@@ -21,6 +21,9 @@ record LesserSlowness(Episode episode) {
   private static final int LIMIT = 2;
   private static final int LASTING = 5;
 
+  /** A distant follower counts as slow if a request stays above the limit for a second. */
+  private static final int LAG = LIMIT + 1;
+
   /** Number of probes within which the slow ones count together, and the servers must then act. */
   private static final int WINDOW = (int) (Episode.TIMEOUT / Episode.PROBE_INTERVAL);
 
@@ -75,8 +78,7 @@ record LesserSlowness(Episode episode) {
     return IntStream.rangeClosed(first, last)
         .anyMatch(probe -> commitsTooSlowly(probe, group)
             || isTooSlow(probe, committed, own(group, RaftStatus::lastApplied))
-            || isTooSlow(probe, committedAnywhere, committed)
-            || waits(probe, LASTING, committedAnywhere, committed));
+            || waits(probe, LAG, committedAnywhere, committed));
   }
 
   private boolean commitsTooSlowly(int probe, int group) {
