@@ -390,7 +390,9 @@ class LockRunTest {
   }
 
   private static ProcessBuilder process(List<String> words) {
-    return Jvm.quick("-Xmx128m").running(Quorate.class, words.toArray());
+    // The jar's manifest allows native access. Without that, newer JDKs print a warning.
+    return Jvm.quick("-Xmx128m", "--enable-native-access=ALL-UNNAMED")
+        .running(Quorate.class, words.toArray());
   }
 
   private FutureTask<Run> inThread(String... rest) {
