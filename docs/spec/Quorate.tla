@@ -216,7 +216,9 @@ InTerm(i, t) ==
 (* the only one that a quorum votes for (§4.2.2).                                                     *)
 MayCampaign(i) ==
     /\ node[i].role # "leader"
-    /\ i \in Voters(ConfOf(node[i].log)) \cup Voters(ConfOf(Prefix(node[i].log, node[i].commit)))
+    /\ LET log == node[i].log
+           committed == Max(node[i].commit + 1, ConfIndex(log)) - 1
+       IN  i \in Voters(ConfOf(log)) \cup Voters(ConfOf(Prefix(log, committed)))
 
 (* Pre-Vote (§9.6): a server asks whether it could win, and stays in its term. *)
 AskForPreVotes(i) ==

@@ -146,12 +146,14 @@ final class Election {
    * in the middle of its replacement by a snapshot.
    *
    * <p>A server may still ask for votes if the entry that removes it is in its log but not known to
-   * be committed. Its log may be the only one that a quorum accepts (§4.2.2).
+   * be committed. Its log may be the only one that a quorum accepts (§4.2.2). The entry also proves
+   * that the configuration before it is committed, whatever the commit index says.
    */
   boolean mayCampaign() {
+    long committed = Math.max(state.commitIndex, state.log.configurationIndex() - 1);
     ClusterConfiguration mandate = state.configuration().isVoter(state.self)
         ? state.configuration()
-        : state.committedConfiguration();
+        : state.log.configurationAt(committed);
     return !(state.role instanceof Leader)
         && mandate.isVoter(state.self)
         && mandate.acceptsDisk(state.self, state.diskId)

@@ -11,7 +11,7 @@ import java.util.Map;
 /**
  * A server uses the newest configuration in its log, committed or not, until it removes that entry
  * again (dissertation §4.1). A server campaigns only if it is a voter in this configuration or in
- * the newest committed one (§4.2.2).
+ * the newest committed one (§4.2.2). All but the newest are committed (§4.1).
  */
 public final class CurrentConfiguration {
   private record Equal(ClusterConfiguration used, ClusterConfiguration logged) {}
@@ -34,9 +34,10 @@ public final class CurrentConfiguration {
     }
     boolean campaigns =
         status.role() == RaftRole.PRE_CANDIDATE || status.role() == RaftRole.CANDIDATE;
+    long committed = Math.max(status.commitIndex(), log.configurationIndex() - 1);
     if (campaigns
         && !log.configuration().isVoter(status.self())
-        && !log.configurationAt(status.commitIndex()).isVoter(status.self())) {
+        && !log.configurationAt(committed).isVoter(status.self())) {
       throw new InvariantViolation(
           Property.ONE_CHANGE,
           status.self() + " campaigns, but is no voter of " + status.configuration());
