@@ -137,9 +137,10 @@ class GuideCommandsTest {
             .lease(Await.LIMIT)
             .start(server, 1, node -> node.bootstrap(List.of(id)))) {
       long token = structures.leasedLock("invoices").acquire().getFence();
+      // The tool picks the only group by itself if most of the named servers answer.
       run(
           terminal,
-          lines.stream()
+          Stream.concat(Stream.of("export QUORATE_SERVERS=127.0.0.1:7001"), lines.stream())
               .map(line ->
                   line.replaceFirst("(quorate lock release \\S+) \\d+", "echo yes | $1 " + token))
               .toList());
