@@ -45,7 +45,7 @@ record SendLimits(NodeState state, FullDisks fullDisks, Thrift thrift) {
     }
     boolean losesVote = !state.isConfigurationCommitted()
         && !state.configuration().isVoter(follower.id)
-        && state.committedConfiguration().isVoter(follower.id);
+        && state.log.configurationAt(state.log.configurationIndex() - 1).isVoter(follower.id);
     return losesVote ? state.log.configurationIndex() - 1 : state.log.lastIndex();
   }
 
