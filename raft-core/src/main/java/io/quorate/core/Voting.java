@@ -70,7 +70,7 @@ final class Voting {
 
   /** Answers a candidate again that noticed the loss earlier, and may have given up since. */
   void onLeaderGone() {
-    if (heldBack != null && state.options.electsByTurns() && state.role.leader() == null) {
+    if (heldBack != null && heldBack.term() > state.currentTerm && state.role.leader() == null) {
       if (state.now - askedAt < state.options.heartbeatInterval()) {
         onPreVote(heldBack);
       } else {
