@@ -290,7 +290,7 @@ final class BacklogCheck {
   private long reached(Leader leader, NodeId voter) {
     Progress follower = leader.follower(voter);
     if (follower == null) {
-      return state.digestStatus.blocksSnapshots() ? 0 : state.lastApplied;
+      return state.digestStatus.isDivergedAndNotChosen() ? 0 : state.lastApplied;
     }
     return follower.isIntact()
             && follower.contact.isHeardWithin(state.options.electionTimeout(), state.now)

@@ -97,7 +97,7 @@ final class DigestCheck {
     if (judged.equals(own.get(judged.index()))) {
       state.digestStatus.onRuling(verdict.ruling(), verdict.lastIndex());
     }
-    state.digestStatus.onNamed(verdict.named() ? state.currentTerm + 1 : 0);
+    state.digestStatus.onChosen(verdict.named() ? state.currentTerm + 1 : 0);
   }
 
   /** Compares the digest in a follower's answer, and repeats the verdict while it matters. */
@@ -119,7 +119,7 @@ final class DigestCheck {
   void beforeLaterTerm() {
     if (state.role instanceof Leader leader) {
       leader.followers.stream()
-          .filter(follower -> follower.contact.comparison.isNamed())
+          .filter(follower -> follower.contact.comparison.isChosen())
           .forEach(this::sendVerdict);
     }
   }
@@ -248,7 +248,7 @@ final class DigestCheck {
     DigestLocalStatus digestStatus = state.digestStatus;
     return new DigestVerdicts(
         digestStatus.ruling().blame(),
-        digestStatus.blocksSnapshots(),
+        digestStatus.isDivergedAndNotChosen(),
         state.options.verdicts() && digestStatus.hasRestarted(),
         !own.isEmpty(),
         followers);

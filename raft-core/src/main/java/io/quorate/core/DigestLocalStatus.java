@@ -6,7 +6,7 @@ import io.quorate.message.StateCheck.Ruling;
 import io.quorate.model.ClusterConfiguration;
 
 /**
- * The standing of this server's own state: whether it counts as wrong, and whether a majority has
+ * The status of this server's own state: whether it counts as wrong, and whether a majority has
  * agreed with it since the start. Nothing of this is stored, because a restart may change the
  * state, which is then compared anew.
  */
@@ -33,7 +33,7 @@ final class DigestLocalStatus {
   /**
    * Term in which an operator wants this server to lead although it is marked as diverged, or 0.
    */
-  private long namedFor;
+  private long chosenInTerm;
 
   DigestLocalStatus(NodeState state) {
     this.state = state;
@@ -49,12 +49,12 @@ final class DigestLocalStatus {
   }
 
   /**
-   * Returns whether no other server may get this state, because it is marked as diverged, and no
-   * operator has chosen this server as leader.
+   * Returns whether this state is marked as diverged, and no operator has chosen this server as
+   * leader. The server then refuses requests, and no other server may get its state.
    */
-  boolean blocksSnapshots() {
+  boolean isDivergedAndNotChosen() {
     return isMarkedDiverged()
-        && !(state.role instanceof Role.Leader && state.currentTerm == namedFor);
+        && !(state.role instanceof Role.Leader && state.currentTerm == chosenInTerm);
   }
 
   /** Returns whether this server has restarted or joined since a majority last agreed with it. */
@@ -91,7 +91,7 @@ final class DigestLocalStatus {
     }
     ruling = next;
     if (!next.blames()) {
-      namedFor = 0;
+      chosenInTerm = 0;
       phase = next.digest().index() >= confirmsFrom ? Phase.CONFIRMED : phase;
     }
   }
@@ -100,9 +100,9 @@ final class DigestLocalStatus {
    * Notes that an operator wants this server to lead a term, or none for 0. That excuses no later
    * divergence.
    */
-  void onNamed(long term) {
+  void onChosen(long term) {
     if (isMarkedDiverged()) {
-      namedFor = term;
+      chosenInTerm = term;
     }
   }
 }

@@ -111,10 +111,10 @@ final class LeadershipTransfer {
   private void excuse(Leader leader, NodeId named) {
     Progress follower = leader.follower(named);
     if (follower != null) {
-      follower.contact.comparison.onNamed();
+      follower.contact.comparison.onChosen();
       hasExcused = true;
     } else if (named.equals(state.self)) {
-      state.digestStatus.onNamed(state.currentTerm);
+      state.digestStatus.onChosen(state.currentTerm);
     }
   }
 
@@ -237,7 +237,7 @@ final class LeadershipTransfer {
     if (hasExcused && !isPlanned() && !isUnderWay()) {
       // The transfer has failed. The named server must not be excused if it wins an election later.
       hasExcused = false;
-      leader.followers.forEach(follower -> follower.contact.comparison.forgetNaming());
+      leader.followers.forEach(follower -> follower.contact.comparison.forgetChoice());
     }
     boolean isDue = !isTargetAsked
         || (state.now - askedAt >= state.options.heartbeatInterval() && state.now - deadline < 0);

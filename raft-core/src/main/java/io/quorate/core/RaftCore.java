@@ -450,7 +450,9 @@ public final class RaftCore {
    * received all committed entries, or if the state is marked as diverged.
    */
   public long leaseEnd() {
-    return state.role instanceof Leader leader && applying.hasHandedOutAll() && !isWithheld()
+    return state.role instanceof Leader leader
+            && applying.hasHandedOutAll()
+            && !isDivergedAndNotChosen()
         ? reading.leaseEnd(leader)
         : 0;
   }
@@ -630,10 +632,11 @@ public final class RaftCore {
   }
 
   /**
-   * Returns whether the state of this server is marked as diverged, and no operator has named it.
+   * Returns whether the state of this server is marked as diverged, and no operator has chosen this
+   * server as leader.
    */
-  public boolean isWithheld() {
-    return state.digestStatus.blocksSnapshots();
+  public boolean isDivergedAndNotChosen() {
+    return state.digestStatus.isDivergedAndNotChosen();
   }
 
   /** Returns the backlog of the state machine, or null if a request would not wait too long. */

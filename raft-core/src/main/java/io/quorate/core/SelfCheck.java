@@ -31,6 +31,11 @@ import org.jspecify.annotations.Nullable;
  * <em>suspected</em> (its time is set), and <em>reported</em> (its flag is true, so that the effect
  * is not repeated). It is healthy again as soon as the problem is gone.
  *
+ * <p>Only the first check of a leader has a {@link #deadline}. The others compare their times in
+ * whichever batch comes next, so they are late by up to a heartbeat. A leader with one of their
+ * problems never becomes {@link Quiescence quiescent}. A quiescent follower reports its lost disk
+ * only when it wakes, but its leader reports that disk too.
+ *
  * <p>If a leader's state is beyond repair and no other voter can take over, {@link #cannotGoOn}
  * tells the core to stop.
  */
@@ -50,8 +55,8 @@ final class SelfCheck {
   /** Time at which this leader hands over because its state is marked as diverged, or -1. */
   private long handOverAt = -1;
 
-  /** Time at which this leader gives way because it cannot copy its state, or -1. */
-  private long giveWayAt = -1;
+  /** Time at which this leader sends TimeoutNow because it cannot copy its state, or -1. */
+  private long askSuccessorAt = -1;
 
   SelfCheck(NodeState state, LeadershipTransfer transfer, FailedCommandsLeftOut leftOut) {
     this.leftOut = leftOut;
@@ -61,7 +66,7 @@ final class SelfCheck {
 
   void flush() {
     checkStateMachine();
-    state.digestStatus.checkJoining();
+    state.digestStatus.checkJoining(); // not a check of this class, and it reports nothing
     checkDivergence();
     checkStateToSend();
     checkRemoval();
@@ -78,8 +83,9 @@ final class SelfCheck {
       stalled = false;
       return;
     }
-    NodeId successor =
-        state.role instanceof Leader leader && !transfer.isUnderWay() ? successor(leader) : null;
+    NodeId successor = state.role instanceof Leader leader && !transfer.isUnderWay()
+        ? voterThatCameFurther(leader)
+        : null;
     if (successor != null && state.role instanceof Leader leader) {
       transfer.handOver(leader, successor);
     }
@@ -98,7 +104,7 @@ final class SelfCheck {
    * has come equally far is enough. Should that voter hang too, it cannot apply the first entry of
    * its term, so the leadership does not go round.
    */
-  private @Nullable NodeId successor(Leader leader) {
+  private @Nullable NodeId voterThatCameFurther(Leader leader) {
     NodeId best = LeadershipTransfer.best(state, leader);
     Progress follower = best == null ? null : leader.follower(best);
     boolean hangsOutsideApply =
@@ -121,7 +127,7 @@ final class SelfCheck {
     return state.role instanceof Leader leader
             && state.applyStall.isBeyondRepair(state.now)
             && !transfer.isUnderWay()
-            && successor(leader) == null
+            && voterThatCameFurther(leader) == null
             && !isAnyoneCatchingUp(leader)
         ? state.snapshot.isLightOnDisk()
             ? new StopReason(what + FailedCommandAdvice.NO_COPY)
@@ -152,7 +158,7 @@ final class SelfCheck {
    * which the digest of a slow voter may still form a majority that clears it.
    */
   private void checkDivergence() {
-    if (!state.digestStatus.blocksSnapshots() || !(state.role instanceof Leader leader)) {
+    if (!state.digestStatus.isDivergedAndNotChosen() || !(state.role instanceof Leader leader)) {
       handOverAt = -1;
     } else if (handOverAt < 0) {
       handOverAt = state.now + state.options.electionTimeout();
@@ -168,8 +174,9 @@ final class SelfCheck {
 
   /**
    * Asks another voter to lead if this one does not commit its log and has no state to send: its
-   * newest snapshot is light, and its state contains a command that counts as failed. The quorum
-   * may need a follower that needs a copy, and a transfer would wait for the commit.
+   * newest snapshot is light, and it has applied a command that the log counts as failed, because
+   * the command threw on another leader. The quorum may need a follower that needs a copy, and a
+   * transfer would wait for the commit.
    *
    * <p>A light snapshot only refers to the database of a durable state machine, so a follower needs
    * a fresh copy of that database. This leader may make none, so the follower never catches up, and
@@ -179,23 +186,27 @@ final class SelfCheck {
     if (!state.snapshot.isLight()
         || !(state.role instanceof Leader)
         || state.commitIndex == state.log.lastIndex()
-        || leftOut.firstMissing(state.lastApplied) == 0) {
-      giveWayAt = -1;
-    } else if (giveWayAt < 0) {
-      giveWayAt = state.now + state.options.electionTimeout();
-    } else if (state.now >= giveWayAt) {
-      giveWayAt = -1;
+        || !hasAppliedFailedCommand()) {
+      askSuccessorAt = -1;
+    } else if (askSuccessorAt < 0) {
+      askSuccessorAt = state.now + state.options.electionTimeout();
+    } else if (state.now >= askSuccessorAt) {
+      askSuccessorAt = -1;
       askSuccessor();
     }
   }
 
+  private boolean hasAppliedFailedCommand() {
+    return leftOut.firstMissing(state.lastApplied) != 0;
+  }
+
   /** Reports that the cluster has removed this server. */
   private void checkRemoval() {
-    boolean now = state.isRemoved();
-    if (now && !removed) {
+    boolean isRemoved = state.isRemoved();
+    if (isRemoved && !removed) {
       state.outbox.add(new Effect.Removed());
     }
-    removed = now;
+    removed = isRemoved;
   }
 
   /**

@@ -103,7 +103,7 @@ record SnapshotSending(NodeState state) {
     return follower.contact.isHeardWithin(state.options.electionTimeout(), state.now)
         && (!follower.fullDisk.isFull() || follower.fullDisk.isStuck(state.now))
         && !follower.isLeaving()
-        && !state.digestStatus.blocksSnapshots();
+        && !state.digestStatus.isDivergedAndNotChosen();
   }
 
   /**
@@ -130,7 +130,7 @@ record SnapshotSending(NodeState state) {
    */
   private void sendToWitness(Progress follower) {
     if (follower.snapshot.isUnderWay()
-        || state.digestStatus.blocksSnapshots()
+        || state.digestStatus.isDivergedAndNotChosen()
         || !Witnesses.lacks(state, follower)
         || !follower.contact.isHeardWithin(state.options.electionTimeout(), state.now)) {
       return;

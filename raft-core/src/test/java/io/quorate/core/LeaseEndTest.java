@@ -89,7 +89,7 @@ class LeaseEndTest {
     leader.outvote();
     promise(leader, B, 0);
 
-    assertThat(leader.core.isWithheld()).isTrue();
+    assertThat(leader.core.isDivergedAndNotChosen()).isTrue();
     assertThat(leader.core.leaseEnd()).isZero();
   }
 

@@ -20,8 +20,8 @@ public final class DigestComparison {
   /** Last conclusion about the follower's state. */
   private Ruling ruling = Ruling.NONE;
 
-  /** An operator has named the follower for a transfer although it is marked as diverged. */
-  private boolean isNamed;
+  /** An operator has chosen the follower as leader although it is marked as diverged. */
+  private boolean isChosen;
 
   /** Time from which on the next verdict may be sent without a report. */
   private long remindAt = Long.MIN_VALUE;
@@ -88,23 +88,23 @@ public final class DigestComparison {
       return false;
     }
     ruling = next;
-    isNamed &= next.blames();
+    isChosen &= next.blames();
     return historyAt(next.digest().index()) == DigestMajority.History.RESTARTED;
   }
 
   /** Notes that an operator wants the follower to lead. The next answer gets the verdict. */
-  public void onNamed() {
-    isNamed = ruling.blames();
+  public void onChosen() {
+    isChosen = ruling.blames();
     remindAt = Long.MIN_VALUE;
   }
 
   /** Notes that the transfer to the follower has ended. */
-  public void forgetNaming() {
-    isNamed = false;
+  public void forgetChoice() {
+    isChosen = false;
   }
 
-  public boolean isNamed() {
-    return isNamed;
+  public boolean isChosen() {
+    return isChosen;
   }
 
   public Ruling ruling() {
@@ -119,7 +119,7 @@ public final class DigestComparison {
   /** Returns the verdict to send now, and sets the earliest time of a reminder. */
   public Verdict verdict(long lastIndex, long nextReminder) {
     remindAt = nextReminder;
-    return new Verdict(ruling, lastIndex, isDisputed(), isNamed);
+    return new Verdict(ruling, lastIndex, isDisputed(), isChosen);
   }
 
   public long comparedIndex() {

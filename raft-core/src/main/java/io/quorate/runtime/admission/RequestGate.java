@@ -28,7 +28,7 @@ public final class RequestGate {
   private final UrgentCommands urgent;
   private final RequestTracker requests;
 
-  private boolean wasWithheld;
+  private boolean wasDiverged;
 
   public RequestGate(NodeId self, RaftCore core, UrgentCommands urgent, RequestTracker requests) {
     this.self = self;
@@ -39,7 +39,7 @@ public final class RequestGate {
 
   /** Returns the failure for a request that must not begin now, or null. */
   public @Nullable RaftException refusal(PendingRequest<?> request, long now) {
-    if (core.isWithheld()) {
+    if (core.isDivergedAndNotChosen()) {
       // A watch begins with a read of its own, which passes here too.
       return request instanceof PendingWatch ? null : ofDivergence(request);
     }
@@ -84,10 +84,10 @@ public final class RequestGate {
    * them.
    */
   public void afterFlush() {
-    boolean isWithheld = core.isWithheld();
-    if (isWithheld && !wasWithheld) {
+    boolean isDiverged = core.isDivergedAndNotChosen();
+    if (isDiverged && !wasDiverged) {
       requests.endEarly(this::ofDivergence);
     }
-    wasWithheld = isWithheld;
+    wasDiverged = isDiverged;
   }
 }
