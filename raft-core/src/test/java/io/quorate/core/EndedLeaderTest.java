@@ -17,6 +17,7 @@ import io.quorate.model.EntryId;
 import io.quorate.model.LogId;
 import io.quorate.model.RaftRole;
 import io.quorate.model.RecoveredLog;
+import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -99,11 +100,13 @@ class EndedLeaderTest {
         .singleElement()
         .matches(answer -> ((PreVoteResponse) answer).granted());
 
-    Server late = refusingFollower();
-    late.receive(new PreVoteResponse(LogId.FIRST, B, A, 5, false, 0, 0));
-    late.settle();
-    late.step(END);
-    assertThat(Server.sent(late.flush())).isEmpty();
+    for (long term : List.of(2L, 5L)) { // the term of the request, and a later one
+      Server late = refusingFollower();
+      late.receive(new PreVoteResponse(LogId.FIRST, B, A, term, false, 0, 0));
+      late.settle();
+      late.step(END);
+      assertThat(Server.sent(late.flush())).isEmpty();
+    }
   }
 
   private static Server follower() {
