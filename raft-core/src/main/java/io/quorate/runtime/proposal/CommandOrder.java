@@ -30,12 +30,15 @@ import org.jspecify.annotations.Nullable;
  * the first of these paths that fits:
  *
  * <pre>
- *   command                  waits in       until
- *   urgent, lacks no keys    nothing        it may overtake the others
- *   own, keys are off        awaitingKeys   the idempotency keys are on; then it joins the queue
- *   own                      queue          no earlier one can fall behind it, and the window has room
- *   of a remote client       ofClients      the window has room
+ *   command              waits in        until
+ *   urgent               nothing         it may overtake the others
+ *   own, keys are off    awaitingKeys    idempotency keys are on; then it joins the queue
+ *   own                  queue           no earlier one can fall behind it, and the window has room
+ *   of a remote client   clientsWaiting  the window has room
  * </pre>
+ *
+ * <p>The second path is for a command with an idempotency key in a group that has not switched such
+ * keys on yet. An urgent command with such a key takes it too.
  *
  * <p>An own command is one of a caller on this server. It keeps its place in the
  * {@link OrderedCommandQueue} until it ends, so B waits there for the retry of A. A remote client's
@@ -50,7 +53,9 @@ import org.jspecify.annotations.Nullable;
  * each batch ends with {@link OrderedCommandQueue#invariantsHold}.
  */
 public final class CommandOrder<C, R> {
+  /** The commands that have begun an attempt and have not ended. */
   private final OpenProposals<C, R> open;
+
   private final Forwarding forwarding;
   private final CallbackExecutor callbacks;
   private final UrgentCommands urgent;
@@ -62,10 +67,12 @@ public final class CommandOrder<C, R> {
   private final CommandsAwaitingKeys<C, R> awaitingKeys = new CommandsAwaitingKeys<>();
 
   /** Commands of remote clients that wait for room. Their order is checked when they leave. */
-  private final ArrayDeque<PendingProposal<C, R>> ofClients = new ArrayDeque<>(1);
+  private final ArrayDeque<PendingProposal<C, R>> clientsWaiting = new ArrayDeque<>(1);
 
   private final CleanupSchedule cleanup = new CleanupSchedule();
   private final Predicate<PendingProposal<C, R>> isNext = this::isNext;
+
+  /** Makes the failure of a command that times out before any leader has taken it. */
   private final Supplier<NotLeaderException> notTaken;
 
   /** Another server leads in this batch, so the window applies. */
@@ -100,7 +107,7 @@ public final class CommandOrder<C, R> {
   /** Takes a new proposal, or a refused one that has no place in the queue. */
   public void add(PendingProposal<?, ?> proposal) {
     proposal.notTaken = notTaken;
-    arrived.addLast(open.own(proposal));
+    arrived.addLast(open.typed(proposal));
   }
 
   private boolean isUrgent(Proposal proposal) {
@@ -118,7 +125,7 @@ public final class CommandOrder<C, R> {
     if (term != core.term() || !Objects.equals(leader, core.leader())) {
       term = core.term();
       leader = core.leader();
-      open.onGap();
+      open.onCommandsMayBeLost();
       open.retries.hasten();
       forwarding.onLeaderChanged();
     }
@@ -129,8 +136,9 @@ public final class CommandOrder<C, R> {
       awaitingKeys.release(core, now, queue::add);
     }
     releaseQueue(core, now, mayBegin, attempts);
-    while (!ofClients.isEmpty() && (ofClients.getFirst().isOver() || fits(ofClients.getFirst()))) {
-      PendingProposal<C, R> proposal = ofClients.removeFirst();
+    while (!clientsWaiting.isEmpty()
+        && (clientsWaiting.getFirst().isOver() || fits(clientsWaiting.getFirst()))) {
+      PendingProposal<C, R> proposal = clientsWaiting.removeFirst();
       if (mayBegin.test(proposal)) {
         begin(proposal, attempts);
       }
@@ -150,7 +158,7 @@ public final class CommandOrder<C, R> {
       begin(proposal, attempts);
     } else if (!proposal.isOfClient()) {
       boolean isHolding = queue.isHolding();
-      if (!(isHolding && isRefusedForBacklog(proposal, core, now))
+      if (!(isHolding && refuseForBacklog(proposal, core, now))
           && !awaitingKeys.keeps(proposal, now)) {
         queue.add(proposal);
       }
@@ -160,20 +168,20 @@ public final class CommandOrder<C, R> {
     } else if (fits(proposal)) {
       begin(proposal, attempts);
     } else {
-      if (cleanup.isDue(ofClients.size(), proposal)) {
-        ofClients.removeIf(PendingProposal::isOver);
-        cleanup.done(ofClients.size());
+      if (cleanup.isDue(clientsWaiting.size(), proposal)) {
+        clientsWaiting.removeIf(PendingProposal::isOver);
+        cleanup.done(clientsWaiting.size());
       }
-      ofClients.addLast(proposal);
+      clientsWaiting.addLast(proposal);
     }
   }
 
   /**
-   * Fails a new command that would time out behind the held ones. After a change of leader, they
-   * wait until the applier gets the entries of the last term, and the backlog alone does not show
-   * them.
+   * Fails a new command that would time out behind the held ones, and returns whether it did. After
+   * a change of leader, they wait until the applier gets the entries of the last term, and the
+   * backlog alone does not show them.
    */
-  private boolean isRefusedForBacklog(PendingProposal<C, R> command, RaftCore core, long now) {
+  private boolean refuseForBacklog(PendingProposal<C, R> command, RaftCore core, long now) {
     int held = queue.waitingForApplier();
     Backlog backlog = held == 0 ? null : core.backlogWith(held);
     if (backlog == null || backlog.waitNanos() <= command.deadline - now) {
@@ -199,7 +207,7 @@ public final class CommandOrder<C, R> {
 
   /** Begins an attempt for a proposal that has no place in the queue. */
   private void begin(PendingProposal<C, R> proposal, List<Proposal> attempts) {
-    if (proposal.mayBeOffered() && isInOrder(proposal) && open.begin(proposal)) {
+    if (proposal.mayBeOffered() && passOrFail(proposal) && open.begin(proposal)) {
       offer(proposal, attempts);
     }
   }
@@ -211,10 +219,11 @@ public final class CommandOrder<C, R> {
 
   /** Returns whether an own command fits, and no older command of a client waits for room. */
   private boolean isNext(PendingProposal<C, R> own) {
-    return (ofClients.isEmpty() || own.madeAt <= ofClients.getFirst().madeAt) && fits(own);
+    return (clientsWaiting.isEmpty() || own.madeAt <= clientsWaiting.getFirst().madeAt)
+        && fits(own);
   }
 
-  /** Returns whether the window has room for a command. If not, no later one fits in this batch. */
+  /** Returns whether the window has room for a command. If not, marks it as full for this batch. */
   private boolean fits(PendingProposal<C, R> command) {
     isFull |= forwards
         && unanswered > 0
@@ -222,11 +231,14 @@ public final class CommandOrder<C, R> {
     return !isFull;
   }
 
-  /** Returns whether a proposal may go on, and fails it otherwise. */
-  private boolean isInOrder(PendingProposal<C, R> proposal) {
+  /**
+   * Returns whether a proposal may go on. Fails a remote client's command instead if the earlier
+   * command on which it depends has not passed here.
+   */
+  private boolean passOrFail(PendingProposal<C, R> proposal) {
     if (proposal.kind() != EntryKind.SESSION_COMMAND
         || isUrgent(proposal)
-        || open.retries.ofClients.pass(proposal.command(), proposal.distance())) {
+        || open.retries.clientOrder.pass(proposal.command(), proposal.distance())) {
       return true;
     }
     callbacks.fail(proposal, new OutOfOrderException(proposal.mayBeApplied()));
@@ -234,12 +246,15 @@ public final class CommandOrder<C, R> {
   }
 
   /**
-   * Fails the commands that wait for outcomes which this server cannot learn.
+   * Refuses the waiting own commands if this follower could not apply them, and so would never
+   * learn their outcomes; see {@link Forwarding#obstacle}. {@link CommandRetries#refuse} decides
+   * for each one whether it fails or is tried again. A waiting command of a remote client stays,
+   * and meets the same obstacle when it is forwarded.
    *
    * @return the time at which {@link #release} may have attempts, or Long.MAX_VALUE
    */
   public long tick(long now) {
-    boolean isWaiting = !awaitingKeys.isEmpty() || !ofClients.isEmpty();
+    boolean isWaiting = !awaitingKeys.isEmpty() || !clientsWaiting.isEmpty();
     if ((isWaiting || queue.isHolding()) && now >= checkObstacleAt) {
       checkObstacleAt = now + OrderedCommandQueue.SHORT_PAUSE;
       Refusal obstacle = forwarding.obstacle();

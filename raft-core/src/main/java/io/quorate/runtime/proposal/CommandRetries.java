@@ -11,7 +11,7 @@ import io.quorate.runtime.request.RefusedRequests;
  */
 final class CommandRetries<C, R> {
   final OrderedCommandQueue<C, R> queue = new OrderedCommandQueue<>();
-  final ClientOrder ofClients = new ClientOrder();
+  final ClientOrder clientOrder = new ClientOrder();
 
   private final CallbackExecutor callbacks;
   private final RefusedRequests refused;
@@ -63,7 +63,7 @@ final class CommandRetries<C, R> {
   private void leave(PendingProposal<C, R> command) {
     command.isQueued = false;
     if (command.isOfClient()) {
-      ofClients.clear();
+      clientOrder.clear();
     }
   }
 

@@ -228,7 +228,7 @@ public final class Forwarding {
     if (answer.result() == ProposeResponse.Result.APPENDED) {
       return;
     }
-    open.onGap(); // Also if nobody waits here any more, because a remote client may.
+    open.onCommandsMayBeLost(); // Also if nobody waits here any more, because a remote client may.
     if (answer.result() == ProposeResponse.Result.OVERLOADED) {
       refuse(sent.waiting(open), Refusal.TOO_MANY);
     } else if (sent.isChained()) {
@@ -288,7 +288,7 @@ public final class Forwarding {
       waiting.forEach(open::onRepeated);
       hasGap |= window.isChain() && (sent.number() > brokenAt || sent.leavesGap(waiting));
       if (hasGap) {
-        open.onGap();
+        open.onCommandsMayBeLost();
         waiting.forEach(open::onHeldBack);
         continue;
       }

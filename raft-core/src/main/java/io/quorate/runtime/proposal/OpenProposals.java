@@ -94,7 +94,7 @@ public final class OpenProposals<C, R> {
 
   /** Begins an attempt for a new or retried command. Returns whether the core must get it now. */
   public boolean begin(PendingProposal<?, ?> request) {
-    PendingProposal<C, R> proposal = own(request);
+    PendingProposal<C, R> proposal = typed(request);
     if (!proposal.mayBeOffered()) {
       return false;
     }
@@ -117,7 +117,7 @@ public final class OpenProposals<C, R> {
    */
   @Nullable
   Proposal forOtherLeader(Proposal proposal) {
-    PendingProposal<C, R> command = own(proposal);
+    PendingProposal<C, R> command = typed(proposal);
     if (command.isOfClient() || command.isOf(session)) {
       return command;
     }
@@ -144,7 +144,7 @@ public final class OpenProposals<C, R> {
 
   /** Notes that this server, which leads, has appended a proposal. */
   void onAppended(Proposal proposal, long index, long term) {
-    PendingProposal<C, R> command = own(proposal);
+    PendingProposal<C, R> command = typed(proposal);
     if (command.kind() == EntryKind.COMMAND) {
       command.appended(index, term);
       appended.add(command);
@@ -158,14 +158,14 @@ public final class OpenProposals<C, R> {
     if (proposal instanceof Opening) {
       openingTerm = term;
     } else {
-      own(proposal).taken(term);
+      typed(proposal).taken(term);
     }
   }
 
   /** Notes that a leader gets a proposal again, because it has not answered. */
   void onRepeated(Proposal proposal) {
     if (!(proposal instanceof Opening)) {
-      own(proposal).repeated();
+      typed(proposal).repeated();
     }
   }
 
@@ -174,12 +174,12 @@ public final class OpenProposals<C, R> {
     if (proposal instanceof Opening) {
       opening = null;
       if (reason == Refusal.TOO_MANY || reason == Refusal.DISK_FULL) {
-        refused.takeProposals().forEach(waiting -> retries.refuse(own(waiting), reason));
+        refused.takeProposals().forEach(waiting -> retries.refuse(typed(waiting), reason));
         retries.refuseQueued(reason);
       }
       return;
     }
-    PendingProposal<C, R> command = own(proposal);
+    PendingProposal<C, R> command = typed(proposal);
     boolean isTaken = command.state() == State.TAKEN;
     command.refused();
     if (isTaken && reason == Refusal.NOT_LEADER) {
@@ -197,25 +197,25 @@ public final class OpenProposals<C, R> {
     if (proposal instanceof Opening) {
       opening = null;
     } else {
-      own(proposal).refused();
-      retries.again(own(proposal));
+      typed(proposal).refused();
+      retries.again(typed(proposal));
     }
   }
 
   /** Notes that a forwarded command may not have reached the log. */
-  void onGap() {
-    retries.ofClients.clear();
+  void onCommandsMayBeLost() {
+    retries.clientOrder.clear();
   }
 
   /** Returns whether the leader of this term still has to handle a proposal. */
   boolean isAt(Proposal proposal, long term) {
     return proposal instanceof Opening
         ? proposal.equals(opening)
-        : own(proposal).takenIn() == term && !own(proposal).isEnded();
+        : typed(proposal).takenIn() == term && !typed(proposal).isEnded();
   }
 
   @SuppressWarnings("unchecked") // the core and the applier return only proposals of this group
-  PendingProposal<C, R> own(Proposal proposal) {
+  PendingProposal<C, R> typed(Proposal proposal) {
     return (PendingProposal<C, R>) proposal;
   }
 
@@ -324,7 +324,7 @@ public final class OpenProposals<C, R> {
    * commands will not be applied either.
    */
   public void onRejected(PendingProposal<?, ?> proposal) {
-    PendingProposal<C, R> rejected = own(proposal);
+    PendingProposal<C, R> rejected = typed(proposal);
     if (rejected.isOfClient()) {
       rejected.lost();
       // The client repeats the command in another session, unless it may have been applied.
@@ -372,7 +372,7 @@ public final class OpenProposals<C, R> {
     session = null;
     opening = null;
     term = 0;
-    onGap();
+    onCommandsMayBeLost();
     retries.hasten();
   }
 }
