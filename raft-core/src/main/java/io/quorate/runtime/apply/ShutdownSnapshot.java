@@ -14,7 +14,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The light snapshot that a node with a database takes before it closes. Only snapshots keep the
  * results of idempotency keys, and a database does not get its commands again after a restart. The
- * applier applies nothing after this snapshot, or further results would be lost.
+ * applier applies nothing after this snapshot, or further results would be lost. A light snapshot
+ * has these results and the sessions, and only refers to the database for the state.
+ *
+ * <p>The closing thread calls {@link #request} and waits for {@link #ended}. The applier sees the
+ * request, and calls either {@link #take}, once, or {@link #skip}. Any of its exits calls
+ * {@code skip} again, and so does the closing thread if there is no need or no applier.
  *
  * <p>The snapshot compacts the log, because frequent restarts would otherwise keep a snapshot from
  * ever becoming due. A diverged or unchecked state gets no such snapshot, because a rollback needs
@@ -32,7 +37,7 @@ final class ShutdownSnapshot {
 
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private volatile boolean isRequested;
-  private volatile boolean isTaken;
+  private volatile boolean isWithWriter;
 
   ShutdownSnapshot(
       CoreHandle coreHandle,
@@ -64,9 +69,10 @@ final class ShutdownSnapshot {
    * Takes the snapshot if the newest one lacks a result. A diverged state gets none, because it
    * would replace the entries from which the right release can rebuild the state.
    *
-   * @param open the command whose outcome is open, or null
+   * @param failed the command that has thrown here and still waits for the leader's outcome, or
+   *     null. The snapshot ends before it.
    */
-  void take(@Nullable LogEntry open) {
+  void take(@Nullable LogEntry failed) {
     if (light == null
         || commands.lastResultIndex() <= coreHandle.status().snapshot().index()
         || coreHandle.verdicts().withheld()) {
@@ -74,16 +80,16 @@ final class ShutdownSnapshot {
       return;
     }
     SessionTableSnapshot sessions =
-        open == null ? commands.sessions().capture() : commands.sessions().captureBefore(open);
+        failed == null ? commands.sessions().capture() : commands.sessions().captureBefore(failed);
     snapshots.writeLast(
         new SnapshotWriter.Task(commands.last().index(), sessions, null, light::sync, List.of()),
         ended);
-    isTaken = true;
+    isWithWriter = true;
   }
 
   /** Notes that there will be no snapshot, unless the writer already has it. */
   void skip() {
-    if (!isTaken) {
+    if (!isWithWriter) {
       ended.complete(null);
     }
   }

@@ -28,19 +28,19 @@ public final class BackupSource {
   private static final int PART_BYTES = 1 << 20;
 
   private final SnapshotSource source;
-  private final PinnedSnapshots held;
+  private final PinnedSnapshots pinned;
   private final NodePace pace;
   private final Workers workers;
   private final Workers.Worker<SnapshotTransfers.Task> streams;
 
   BackupSource(
       SnapshotSource source,
-      PinnedSnapshots held,
+      PinnedSnapshots pinned,
       NodePace pace,
       Workers workers,
       Workers.Worker<SnapshotTransfers.Task> streams) {
     this.source = source;
-    this.held = held;
+    this.pinned = pinned;
     this.pace = pace;
     this.workers = workers;
     this.streams = streams;
@@ -48,7 +48,7 @@ public final class BackupSource {
 
   /** Refuses a further backup if too many are under way, before the server takes a snapshot. */
   public void requireRoom() {
-    if (!held.hasRoom(workers.nanoTime())) {
+    if (!pinned.hasRoom(workers.nanoTime())) {
       throw tooMany();
     }
   }
@@ -64,7 +64,7 @@ public final class BackupSource {
     try {
       StoredSnapshot snapshot = find(stored -> stored.metadata().lastIncluded().equals(last), last);
       // Others may have begun since the call of requireRoom.
-      if (!held.begin(snapshot, workers.nanoTime())) {
+      if (!pinned.begin(snapshot, workers.nanoTime())) {
         throw tooMany();
       }
       return Backup.of(source.group(), snapshot);
@@ -84,7 +84,7 @@ public final class BackupSource {
       StoredSnapshot snapshot = find(part.last(), part.checksum());
       Bytes content = read(snapshot, part.offset());
       if (part.offset() + content.size() == snapshot.size()) {
-        held.end(snapshot);
+        pinned.end(snapshot);
       }
       return content;
     });
@@ -103,7 +103,7 @@ public final class BackupSource {
       try {
         BackupWriter.write(file, backup, offset -> read(snapshot, offset), pace::backup);
       } finally {
-        held.end(snapshot);
+        pinned.end(snapshot);
       }
       return backup;
     }));
@@ -125,7 +125,7 @@ public final class BackupSource {
   }
 
   private Bytes read(StoredSnapshot snapshot, long offset) throws IOException {
-    held.hold(snapshot, workers.nanoTime());
+    pinned.hold(snapshot, workers.nanoTime());
     if (offset < 0 || offset > snapshot.size()) {
       throw new IllegalArgumentException(
           "a snapshot of " + snapshot.size() + " bytes has nothing at " + offset);

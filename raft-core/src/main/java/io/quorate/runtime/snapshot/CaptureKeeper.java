@@ -46,7 +46,7 @@ final class CaptureKeeper {
   private final NodeContext node;
   private final Compaction compaction;
   private final Set<StoredSnapshot> sending;
-  private final PinnedSnapshots held;
+  private final PinnedSnapshots pinned;
 
   /** The captures that are not closed yet, the newest first. */
   private final List<Slot> slots = new CopyOnWriteArrayList<>();
@@ -54,11 +54,14 @@ final class CaptureKeeper {
   private volatile long releasedIndex;
 
   CaptureKeeper(
-      NodeContext node, Compaction compaction, Set<StoredSnapshot> sending, PinnedSnapshots held) {
+      NodeContext node,
+      Compaction compaction,
+      Set<StoredSnapshot> sending,
+      PinnedSnapshots pinned) {
     this.node = node;
     this.compaction = compaction;
     this.sending = sending;
-    this.held = held;
+    this.pinned = pinned;
   }
 
   List<KeptCapture> usable() {
@@ -132,7 +135,7 @@ final class CaptureKeeper {
         && now - slot.usedAt < (status.diskFull() ? SHORT_WAIT_NANOS : WAIT_NANOS);
     // If the pinned files fill the disk, a failed backup is better than a failed database.
     boolean hasFilledDisk = status.diskFull() && !slot.wasDiskFull;
-    return mayBegin || (!hasFilledDisk && held.isHeld(slot.capture.snapshot, now));
+    return mayBegin || (!hasFilledDisk && pinned.isHeld(slot.capture.snapshot, now));
   }
 
   private synchronized void reportRelease(Slot slot) {

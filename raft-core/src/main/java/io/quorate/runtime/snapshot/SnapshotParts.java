@@ -65,8 +65,8 @@ public final class SnapshotParts {
     compaction = new Compaction(node.core(), policy);
 
     Set<StoredSnapshot> sending = ConcurrentHashMap.newKeySet();
-    PinnedSnapshots held = new PinnedSnapshots();
-    keeper = new CaptureKeeper(node, compaction, sending, held);
+    PinnedSnapshots pinned = new PinnedSnapshots();
+    keeper = new CaptureKeeper(node, compaction, sending, pinned);
     SnapshotSource source = new SnapshotSource(store, node.group(), keeper::usable);
     SnapshotRetention retention = null;
     if (store == null) {
@@ -78,7 +78,7 @@ public final class SnapshotParts {
           policy.keep(),
           node.core()::neededSnapshot,
           snapshot -> sending.contains(snapshot)
-              || held.isHeld(snapshot, workers.nanoTime())
+              || pinned.isHeld(snapshot, workers.nanoTime())
               || keeper.needs(snapshot));
       writer = new SnapshotWriter(
           node,
@@ -89,7 +89,7 @@ public final class SnapshotParts {
           meter,
           transferQueue);
     }
-    backups = new BackupSource(source, held, pace, workers, transferQueue);
+    backups = new BackupSource(source, pinned, pace, workers, transferQueue);
     receiver = new SnapshotReceiver(node, store, pace, space, compaction, retention);
     sender = new SnapshotSender(
         source,

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 class PinnedSnapshotsTest {
-  private final PinnedSnapshots held = new PinnedSnapshots();
+  private final PinnedSnapshots pinned = new PinnedSnapshots();
 
   private static StoredSnapshot snapshot(long index) {
     SnapshotMetadata metadata =
@@ -24,12 +24,12 @@ class PinnedSnapshotsTest {
   void pause() {
     long now = 5;
     for (int i = 0; i < 10; i++) {
-      assertThat(held.hold(snapshot(1), now)).isTrue();
+      assertThat(pinned.hold(snapshot(1), now)).isTrue();
       now += PinnedSnapshots.PAUSE_NANOS - 1;
-      assertThat(held.isHeld(snapshot(1), now)).isTrue();
+      assertThat(pinned.isHeld(snapshot(1), now)).isTrue();
     }
-    assertThat(held.isHeld(snapshot(1), now + 1)).isFalse();
-    assertThat(held.isHeld(snapshot(2), 5)).isFalse();
+    assertThat(pinned.isHeld(snapshot(1), now + 1)).isFalse();
+    assertThat(pinned.isHeld(snapshot(2), 5)).isFalse();
   }
 
   @Test
@@ -37,38 +37,38 @@ class PinnedSnapshotsTest {
   void total() {
     long now = 0;
     while (now < PinnedSnapshots.TOTAL_NANOS + PinnedSnapshots.PAUSE_NANOS) {
-      held.hold(snapshot(1), now);
-      assertThat(held.isHeld(snapshot(1), now)).isEqualTo(now < PinnedSnapshots.TOTAL_NANOS);
+      pinned.hold(snapshot(1), now);
+      assertThat(pinned.isHeld(snapshot(1), now)).isEqualTo(now < PinnedSnapshots.TOTAL_NANOS);
       now += PinnedSnapshots.PAUSE_NANOS / 2;
     }
-    assertThat(held.isHeld(snapshot(1), now)).isFalse();
+    assertThat(pinned.isHeld(snapshot(1), now)).isFalse();
   }
 
   @Test
   @DisplayName("a snapshot gives up its place when its last backup has ended")
   void ended() {
     for (int index : new int[] {1, 1, 2, 3}) {
-      assertThat(held.begin(snapshot(index), 0)).isTrue();
+      assertThat(pinned.begin(snapshot(index), 0)).isTrue();
     }
-    held.end(snapshot(1));
-    assertThat(held.hasRoom(0)).isFalse();
-    held.end(snapshot(1));
-    assertThat(held.isHeld(snapshot(1), 0)).as("for a repeated last part").isTrue();
+    pinned.end(snapshot(1));
+    assertThat(pinned.hasRoom(0)).isFalse();
+    pinned.end(snapshot(1));
+    assertThat(pinned.isHeld(snapshot(1), 0)).as("for a repeated last part").isTrue();
 
-    assertThat(held.begin(snapshot(4), 0)).isTrue();
-    assertThat(held.isHeld(snapshot(1), 0)).isFalse();
-    assertThat(held.isHeld(snapshot(2), 0)).isTrue();
+    assertThat(pinned.begin(snapshot(4), 0)).isTrue();
+    assertThat(pinned.isHeld(snapshot(1), 0)).isFalse();
+    assertThat(pinned.isHeld(snapshot(2), 0)).isTrue();
   }
 
   @Test
   @DisplayName("only a few snapshots are kept at the same time")
   void limit() {
     for (int index = 1; index <= PinnedSnapshots.MAX; index++) {
-      assertThat(held.hasRoom(0)).isTrue();
-      assertThat(held.hold(snapshot(index), 0)).isTrue();
+      assertThat(pinned.hasRoom(0)).isTrue();
+      assertThat(pinned.hold(snapshot(index), 0)).isTrue();
     }
-    assertThat(held.hasRoom(0)).isFalse();
-    assertThat(held.hold(snapshot(9), 0)).isFalse();
-    assertThat(held.hold(snapshot(9), PinnedSnapshots.PAUSE_NANOS)).isTrue();
+    assertThat(pinned.hasRoom(0)).isFalse();
+    assertThat(pinned.hold(snapshot(9), 0)).isFalse();
+    assertThat(pinned.hold(snapshot(9), PinnedSnapshots.PAUSE_NANOS)).isTrue();
   }
 }
