@@ -18,7 +18,7 @@ import io.quorate.wire.WireWriter;
  * @param corrects whether the server would replace a forced configuration that no other server has
  */
 public record ForcedConfigurationCandidate(EntryId last, long fork, boolean corrects) {
-  /** Returns the offer of a server with this place for a forced configuration. */
+  /** Returns the candidate for a server with this place for a forced configuration. */
   public static ForcedConfigurationCandidate of(ForkPoint point) {
     return new ForcedConfigurationCandidate(point.last(), point.known().number(), point.corrects());
   }
@@ -58,16 +58,16 @@ public record ForcedConfigurationCandidate(EntryId last, long fork, boolean corr
   }
 
   /**
-   * Returns the offer in an answer.
+   * Returns the candidate in an answer.
    *
-   * @throws IllegalArgumentException if the answer contains no offer
+   * @throws IllegalArgumentException if the answer contains no candidate
    */
   public static ForcedConfigurationCandidate of(ClientResponse response) {
     WireReader in = new WireReader(response.content(), "the offer of a log");
     EntryId last = new EntryId(response.index(), response.term());
-    ForcedConfigurationCandidate offer =
+    ForcedConfigurationCandidate candidate =
         new ForcedConfigurationCandidate(last, in.getLong(), in.getBoolean());
     in.end();
-    return offer;
+    return candidate;
   }
 }

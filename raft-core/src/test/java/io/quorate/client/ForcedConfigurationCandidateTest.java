@@ -65,11 +65,11 @@ class ForcedConfigurationCandidateTest {
   }
 
   @Test
-  @DisplayName("an offer survives the way to the client")
+  @DisplayName("a candidate survives the way to the client")
   void format() {
-    ForcedConfigurationCandidate offer = new ForcedConfigurationCandidate(LATE, FORK, true);
+    ForcedConfigurationCandidate candidate = new ForcedConfigurationCandidate(LATE, FORK, true);
     assertThat(ForcedConfigurationCandidate.of(
-            ClientResponse.fromBytes(offer.toResponse().toBytes())))
-        .isEqualTo(offer);
+            ClientResponse.fromBytes(candidate.toResponse().toBytes())))
+        .isEqualTo(candidate);
   }
 }

@@ -88,9 +88,9 @@ class LaterReleaseTest {
   @Test
   @DisplayName("the fields of an answer reach only a client that has sent the extended form")
   void fieldsOfAnswers() {
-    ForcedConfigurationCandidate offer =
+    ForcedConfigurationCandidate candidate =
         new ForcedConfigurationCandidate(new EntryId(3, 2), 1, true);
-    ClientResponse plain = offer.toResponse();
+    ClientResponse plain = candidate.toResponse();
     ClientResponse later = new ClientResponse(Outcome.DONE, 3, 2, plain.content(), OPTIONAL);
 
     assertThat(later.toBytesFor(ClientRequest.open(request(new Status(), Fields.NONE))))
@@ -98,7 +98,7 @@ class LaterReleaseTest {
     ClientResponse read = ClientResponse.fromBytes(
         later.toBytesFor(ClientRequest.open(request(new Status(), OPTIONAL))));
     assertThat(read).isEqualTo(later);
-    assertThat(ForcedConfigurationCandidate.of(read)).isEqualTo(offer);
+    assertThat(ForcedConfigurationCandidate.of(read)).isEqualTo(candidate);
   }
 
   @Test

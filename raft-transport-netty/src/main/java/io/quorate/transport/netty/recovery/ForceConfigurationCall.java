@@ -71,8 +71,8 @@ public final class ForceConfigurationCall {
   private CompletableFuture<ClusterConfiguration> run() {
     return client.reports(voters, ClientCall.deadlineAfter(timeout)).thenCompose(reports -> {
       Set<NodeId> running = running(reports);
-      return offers(running).thenCompose(offers -> {
-        Map.Entry<NodeId, ForcedConfigurationCandidate> best = choose(offers);
+      return candidates(running).thenCompose(candidates -> {
+        Map.Entry<NodeId, ForcedConfigurationCandidate> best = choose(candidates);
         return ask(
             new ForceConfiguration(
                 best.getKey(), best.getValue().last(), List.copyOf(voters), List.copyOf(running)),
@@ -111,7 +111,8 @@ public final class ForceConfigurationCall {
   }
 
   /** Asks the named servers and all others that run for the ends of their logs. */
-  private CompletableFuture<Map<NodeId, ForcedConfigurationCandidate>> offers(Set<NodeId> running) {
+  private CompletableFuture<Map<NodeId, ForcedConfigurationCandidate>> candidates(
+      Set<NodeId> running) {
     Set<NodeId> servers = new TreeSet<>(running);
     servers.addAll(voters);
     Map<NodeId, CompletableFuture<ForcedConfigurationCandidate>> answers = new TreeMap<>();
@@ -119,9 +120,9 @@ public final class ForceConfigurationCall {
         answers.put(server, ask(new OfferFork(server), ForcedConfigurationCandidate::of)));
     return CompletableFuture.allOf(answers.values().toArray(CompletableFuture<?>[]::new))
         .thenApply(all -> {
-          Map<NodeId, ForcedConfigurationCandidate> offers = new TreeMap<>();
-          answers.forEach((server, answer) -> offers.put(server, Waits.join(answer)));
-          return offers;
+          Map<NodeId, ForcedConfigurationCandidate> candidates = new TreeMap<>();
+          answers.forEach((server, answer) -> candidates.put(server, Waits.join(answer)));
+          return candidates;
         });
   }
 
@@ -132,18 +133,18 @@ public final class ForceConfigurationCall {
    *     a named server could not follow it
    */
   private Map.Entry<NodeId, ForcedConfigurationCandidate> choose(
-      Map<NodeId, ForcedConfigurationCandidate> offers) {
-    Map.Entry<NodeId, ForcedConfigurationCandidate> best = offers.entrySet().stream()
-        .filter(offer -> voters.contains(offer.getKey()))
+      Map<NodeId, ForcedConfigurationCandidate> candidates) {
+    Map.Entry<NodeId, ForcedConfigurationCandidate> best = candidates.entrySet().stream()
+        .filter(candidate -> voters.contains(candidate.getKey()))
         .reduce((one, other) -> other.getValue().isBetterThan(one.getValue()) ? other : one)
         .orElseThrow();
-    offers.forEach((server, offer) -> {
-      if (voters.contains(server) && !best.getValue().isOpenTo(offer)) {
+    candidates.forEach((server, candidate) -> {
+      if (voters.contains(server) && !best.getValue().isOpenTo(candidate)) {
         throw new MembershipChangeException(best.getKey() + " and " + server
             + " follow different logs, because a configuration was forced before. Name only servers"
             + " with the same log");
       }
-      if (!voters.contains(server) && offer.hasMoreThan(best.getValue())) {
+      if (!voters.contains(server) && candidate.hasMoreThan(best.getValue())) {
         throw new MembershipChangeException(
             server + " runs, and may have writes that " + voters + " lack. Name " + server
                 + " too. If the cluster must go on without it, stop it first");

@@ -155,10 +155,10 @@ final class ForceDrill<C, R, S extends StateMachine<C, R>> {
       if (response.outcome() != Outcome.DONE) {
         return response.content().toUtf8();
       }
-      ForcedConfigurationCandidate offer = ForcedConfigurationCandidate.of(response);
-      if (best == null || offer.isBetterThan(best)) {
+      ForcedConfigurationCandidate candidate = ForcedConfigurationCandidate.of(response);
+      if (best == null || candidate.isBetterThan(best)) {
         chosen = server;
-        best = offer;
+        best = candidate;
       }
     }
     requireRefused(requireNonNull(chosen), EntryId.NONE, survivors, "for another log than its own");
