@@ -38,9 +38,10 @@ public final class BackupReader implements AutoCloseable {
     try {
       Backup backup = Backup.read(in);
       long expected = backup.toBytes().size() + backup.snapshot().size();
-      if (Files.size(file) != expected) {
-        throw new IOException(
-            "it has " + Files.size(file) + " bytes instead of " + expected + ": it was cut off");
+      long size = Files.size(file);
+      if (size != expected) {
+        String cause = size < expected ? "it was cut off" : "something was appended to it";
+        throw new IOException("it has " + size + " bytes instead of " + expected + ": " + cause);
       }
       return new BackupReader(file, backup, in);
     } catch (IOException e) {

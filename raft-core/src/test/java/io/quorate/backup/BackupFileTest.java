@@ -101,6 +101,17 @@ class BackupFileTest {
   }
 
   @Test
+  @DisplayName("a file with further bytes at its end is refused, and not called cut off")
+  void tooLong() throws IOException {
+    Path file = write(CONTENT);
+    byte[] bytes = Files.readAllBytes(file);
+    Files.write(file, Arrays.copyOf(bytes, bytes.length + 1));
+    assertThatThrownBy(() -> read(file))
+        .isInstanceOf(IOException.class)
+        .hasMessageEndingWith("instead of " + bytes.length + ": something was appended to it");
+  }
+
+  @Test
   @DisplayName("the format of a later version is refused, and the message names its number")
   void laterFormat() throws IOException {
     Path file = write(CONTENT);
