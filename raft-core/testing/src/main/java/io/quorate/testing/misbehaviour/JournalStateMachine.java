@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * must be the same on every server.
  */
 final class JournalStateMachine implements StateMachine<String, Integer>, Codec<String> {
-  /** Prefix of the commands that can set off a trap. */
+  /** Prefix of the commands that can set off a trigger. */
   static final String MARK = "marked ";
 
   /** Prefix of the commands for which {@link #apply} throws an exception on every server. */

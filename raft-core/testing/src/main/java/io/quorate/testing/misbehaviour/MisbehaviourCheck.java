@@ -95,8 +95,8 @@ final class MisbehaviourCheck {
   }
 
   /**
-   * Proposes the command that sets off the trap, between other commands. A read delays the leader
-   * until all commands are proposed and the callback is added.
+   * Proposes the command that sets off the trigger, between other commands. A read delays the
+   * leader until all commands are proposed and the callback is added.
    */
   private CompletableFuture<?> proposeAmongOthers() {
     Callers callers = cluster.callers();

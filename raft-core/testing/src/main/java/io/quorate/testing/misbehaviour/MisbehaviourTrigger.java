@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Makes the application of one server misbehave. All code of the application calls {@link #pass}.
- * The call does nothing until the trap is set for this code. Then it performs the act, once.
+ * The call does nothing until the trigger is set for this code. Then it performs the act, once.
  */
 final class MisbehaviourTrigger {
   private static final Closeable NO_STREAM = () -> {};
@@ -59,7 +59,7 @@ final class MisbehaviourTrigger {
     }
   }
 
-  /** Returns whether the application has misbehaved since the trap was set. */
+  /** Returns whether the application has misbehaved since the trigger was set. */
   boolean hasSprung() {
     Planned now = planned;
     return now != null && now.started.getCount() == 0;

@@ -41,7 +41,7 @@
  *   <dt>Oracle
  *   <dd>The observer that knows the memories and disks of all servers, and checks the properties of
  *       Raft.
- *   <dt>Fault atlas
+ *   <dt>Disk loss budget
  *   <dd>The knowledge which disks the cluster can lose without losing a committed entry.
  *   <dt>Tally
  *   <dd>The counts of faults, requests and checks in all runs.

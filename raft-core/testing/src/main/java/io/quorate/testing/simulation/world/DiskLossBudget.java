@@ -29,7 +29,7 @@ public final class DiskLossBudget {
   private final Set<ClusterConfiguration> first = new LinkedHashSet<>();
 
   /**
-   * Creates an atlas that reads the logs of all servers.
+   * Creates a budget that reads the logs of all servers.
    *
    * @param diskLost returns whether the disk of a server is lost
    * @param witness returns whether a server has no state machine

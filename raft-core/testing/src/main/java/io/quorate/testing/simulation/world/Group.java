@@ -160,7 +160,8 @@ public final class Group<C, R, S extends StateMachine<C, R>> {
 
   /** Returns whether this group tolerates the loss of a disk. */
   boolean mayLose(NodeId server) {
-    // The first voters of a new group may have stored nothing yet, from which the atlas could tell.
+    // The first voters of a new group may have stored nothing yet, from which the budget could
+    // tell.
     boolean isNew = !firstDisks.isEmpty() && !isDeleted && run.oracle().committed() == 0;
     return !isNew && diskLossBudget.mayLose(server);
   }
