@@ -10,8 +10,9 @@ import org.jspecify.annotations.Nullable;
  * @param lock the lock, or null for a tombstone
  * @param arrival number that orders the queue, unique in the group
  * @param fence token of a holder, otherwise 0
- * @param deadline entry time in milliseconds at which the claim ends, or 0 if it has a term
- * @param term the lease of version 2, which only a {@link Command.Expire} ends, or null
+ * @param deadline entry time in milliseconds at which the claim ends, or 0 if it has a counted
+ *     lease
+ * @param lease the lease of version 2, which only a {@link Command.Expire} ends, or null
  */
 record Claim(
     ClaimId id,
@@ -20,7 +21,7 @@ record Claim(
     long arrival,
     long fence,
     long deadline,
-    @Nullable Term term)
+    @Nullable CountedLease lease)
     implements Table.Row {
 
   /** Who may renew and release a claim. The position is the stored form. */
@@ -39,11 +40,11 @@ record Claim(
    * @param stamp number that rises with each renewal, and so voids the expiries in flight
    * @param millis time that the lease has left at most, for a server that restores a snapshot
    */
-  record Term(Kind kind, long stamp, long millis) {}
+  record CountedLease(Kind kind, long stamp, long millis) {}
 
   private static final List<Kind> KINDS = List.of(Kind.values());
 
-  /** Reads a row. A term follows a deadline of 0, which no claim of version 1 has. */
+  /** Reads a row. A counted lease follows a deadline of 0, which no claim of version 1 has. */
   static Claim read(Decoder in) {
     ClaimId id = ClaimId.read(in);
     LockName lock = in.flag() ? LockName.read(in) : null;
@@ -51,28 +52,29 @@ record Claim(
     long arrival = in.number();
     long fence = in.number();
     long deadline = in.number();
-    Term term = deadline == 0 ? new Term(in.oneOf(KINDS), in.number(), in.number()) : null;
-    return new Claim(id, lock, label, arrival, fence, deadline, term);
+    CountedLease lease =
+        deadline == 0 ? new CountedLease(in.oneOf(KINDS), in.number(), in.number()) : null;
+    return new Claim(id, lock, label, arrival, fence, deadline, lease);
   }
 
   Kind kind() {
-    return term == null ? Kind.OWNED : term.kind;
+    return lease == null ? Kind.OWNED : lease.kind;
   }
 
   long stamp() {
-    return term == null ? 0 : term.stamp;
+    return lease == null ? 0 : lease.stamp;
   }
 
   Claim withFence(long granted) {
-    return new Claim(id, lock, label, arrival, granted, deadline, term);
+    return new Claim(id, lock, label, arrival, granted, deadline, lease);
   }
 
   Claim withDeadline(long renewed) {
     return new Claim(id, lock, label, arrival, fence, renewed, null);
   }
 
-  Claim withTerm(Kind kind, long stamp, long millis) {
-    return new Claim(id, lock, label, arrival, fence, 0, new Term(kind, stamp, millis));
+  Claim withLease(Kind kind, long stamp, long millis) {
+    return new Claim(id, lock, label, arrival, fence, 0, new CountedLease(kind, stamp, millis));
   }
 
   @Override
@@ -82,9 +84,9 @@ record Claim(
       lock.write(out);
     }
     out.text(label).number(arrival).number(fence).number(deadline);
-    return term == null
+    return lease == null
         ? out
-        : out.number(KINDS.indexOf(term.kind)).number(term.stamp).number(term.millis);
+        : out.number(KINDS.indexOf(lease.kind)).number(lease.stamp).number(lease.millis);
   }
 
   @Override
@@ -93,6 +95,8 @@ record Claim(
         lock == null ? 0 : Hashes.of(lock.isElection() ? 1 : 0, lock.name().hashCode());
     long hash =
         Hashes.of(id.owner(), id.number(), name, label.hashCode(), arrival, fence, deadline);
-    return term == null ? hash : Hashes.of(hash, KINDS.indexOf(term.kind), term.stamp, term.millis);
+    return lease == null
+        ? hash
+        : Hashes.of(hash, KINDS.indexOf(lease.kind), lease.stamp, lease.millis);
   }
 }

@@ -29,15 +29,15 @@ final class Leases {
 
   /** Gives a claim this time from now, unless it has more. */
   void renew(Claim claim, long millis) {
-    Claim.Term old = claim.term();
+    Claim.CountedLease old = claim.lease();
     long stamp = claim.stamp() + 1;
     long longest = old == null ? millis : Math.max(old.millis(), millis);
-    locks.replace(claim, claim.withTerm(claim.kind(), stamp, longest));
-    announce(claim, stamp, millis);
+    locks.replace(claim, claim.withLease(claim.kind(), stamp, longest));
+    startCounting(claim, stamp, millis);
   }
 
   /** Lets this server count a lease from now. */
-  void announce(Claim claim, long stamp, long millis) {
+  void startCounting(Claim claim, long stamp, long millis) {
     if (claim.lock() != null && claim.lock().isOfRegistration()) {
       observer.onRegistrationRenewed(claim.id(), stamp, millis);
     } else {
@@ -50,7 +50,7 @@ final class Leases {
     List<Command.Expiry> shorter = new ArrayList<>();
     for (Command.Expiry expiry : expire.claims()) {
       Claim claim = locks.liveClaim(expiry.id());
-      if (claim != null && claim.term() != null && claim.stamp() == expiry.stamp()) {
+      if (claim != null && claim.lease() != null && claim.stamp() == expiry.stamp()) {
         if (expiry.millisLeft() == 0) {
           ending.add(claim);
         } else {
@@ -79,7 +79,7 @@ final class Leases {
       return Result.NO;
     }
     long stamp = claim.stamp() + 1;
-    locks.replace(claim, claim.withTerm(Kind.HANDLE, stamp, detach.leaseMillis()));
+    locks.replace(claim, claim.withLease(Kind.HANDLE, stamp, detach.leaseMillis()));
     observer.onEnded(claim.id());
     observer.onRenewed(claim.id(), stamp, detach.leaseMillis());
     return Result.YES;
@@ -130,8 +130,8 @@ final class Leases {
   }
 
   private void shorten(Claim claim, Kind kind, long millis) {
-    long shortest = Math.min(requireNonNull(claim.term()).millis(), millis);
-    locks.replace(claim, claim.withTerm(kind, claim.stamp(), shortest));
+    long shortest = Math.min(requireNonNull(claim.lease()).millis(), millis);
+    locks.replace(claim, claim.withLease(kind, claim.stamp(), shortest));
     observer.onShortened(claim.id(), millis);
   }
 

@@ -26,10 +26,26 @@ import org.jspecify.annotations.Nullable;
  * <p>Each claim has its own lease, and a renewal names the claims that its process still wants. A
  * session that covered all claims of a process would need a shorter renewal, but would keep a claim
  * alive that the process has forgotten.
+ *
+ * <p>The {@code version} of a command is that of the group at its entry, up to
+ * {@link StructuresMachine#VERSION}. Old entries must give their old results, so a rule changes
+ * only under a new version. There are therefore two kinds of lease:
+ *
+ * <ul>
+ *   <li>In version 1, a claim has a deadline in the time of the entries, and {@link #expire} ends
+ *       it. Tombstones end in this way in all versions.
+ *   <li>Since version 2, a claim has a {@link Claim.CountedLease}, whose rules are in
+ *       {@link Leases}.
+ * </ul>
  */
 final class Locks {
-  /** Time for which a cancelled request is refused. A later one ends with its lease. */
+  /**
+   * Time for which a cancelled request is refused. If it arrives even later, it is queued, and ends
+   * with its lease because nobody renews it.
+   */
   static final long TOMBSTONE_MILLIS = 60_000;
+
+  private static final long FIRST_STAMP = 1;
 
   final Table<ClaimId, Claim> table = new Table<>();
 
@@ -73,7 +89,10 @@ final class Locks {
     long deadline = now + request.leaseMillis();
     Claim claim =
         new Claim(request.id(), request.lock(), request.label(), arrival, fence, deadline, null);
-    insert(version < 2 ? claim : claim.withTerm(Claim.Kind.OWNED, 1, request.leaseMillis()));
+    insert(
+        version < 2
+            ? claim
+            : claim.withLease(Claim.Kind.OWNED, FIRST_STAMP, request.leaseMillis()));
     return ahead == 0 ? Result.of(fence) : Result.QUEUED;
   }
 
@@ -147,10 +166,10 @@ final class Locks {
     if (holder == null) {
       return List.of();
     }
-    Claim.Term term = holder.term();
-    long left = term == null
+    Claim.CountedLease lease = holder.lease();
+    long left = lease == null
         ? holder.deadline() - now
-        : Math.min(term.millis(), observer.millisLeft(holder.id()));
+        : Math.min(lease.millis(), observer.millisLeft(holder.id()));
     HeldLock.Kind kind = switch (holder.kind()) {
       case OWNED -> lock.isElection() ? HeldLock.Kind.ELECTION : HeldLock.Kind.LOCK;
       case HANDLE -> HeldLock.Kind.HANDLE;
@@ -165,6 +184,7 @@ final class Locks {
     return ofElections ? electionNames : lockNames;
   }
 
+  /** Creates a queue. An election that stands for the life of a process is not listed by name. */
   private Set<ClaimId> newQueue(LockName lock) {
     if (!lock.isOfProcess()) {
       names(lock.isElection()).add(lock.name());
@@ -184,10 +204,10 @@ final class Locks {
   /** Adds a claim at the end of its queue. */
   void insert(Claim claim) {
     index(claim);
-    announce(claim);
-    Claim.Term term = claim.term();
-    if (term != null) {
-      leases.announce(claim, term.stamp(), term.millis());
+    wakeWatches(claim);
+    Claim.CountedLease lease = claim.lease();
+    if (lease != null) {
+      leases.startCounting(claim, lease.stamp(), lease.millis());
     }
     if (claim.lock() == null) {
       tombstones++;
@@ -205,13 +225,13 @@ final class Locks {
       Claim next = claim.fence() == 0 ? null : firstOf(requireNonNull(claim.lock()));
       if (next != null) {
         replace(next, next.withFence(sequence.next(now)));
-        announce(next);
+        wakeWatches(next);
       }
     }
   }
 
   private void remove(Claim claim) {
-    announce(claim);
+    wakeWatches(claim);
     observer.onEnded(claim.id());
     table.remove(claim.id());
     byDeadline.remove(claim);
@@ -233,7 +253,7 @@ final class Locks {
   }
 
   /** Wakes the watches of a claim that has come, gone or been granted, and those of its lock. */
-  private static void announce(Claim claim) {
+  private static void wakeWatches(Claim claim) {
     WatchKeys.changed(claim.id());
     if (claim.lock() != null) {
       WatchKeys.changed(claim.lock());
@@ -247,7 +267,7 @@ final class Locks {
 
   private void index(Claim claim) {
     table.put(claim.id(), claim);
-    if (claim.term() == null) {
+    if (claim.lease() == null) {
       byDeadline.add(claim);
     }
     if (claim.fence() != 0) {
