@@ -5,7 +5,7 @@ import io.quorate.json.JsonSharing;
 import io.quorate.json.format.CollectionBehaviour.Order;
 import io.quorate.json.format.Layout.Kind;
 import io.quorate.json.format.StateImage.Node;
-import io.quorate.json.format.StateImage.Repeated;
+import io.quorate.json.format.StateImage.Shared;
 import java.lang.reflect.Field;
 import java.math.BigDecimal;
 import java.util.ArrayDeque;
@@ -55,13 +55,13 @@ final class ImageComparison {
 
   @Nullable
   Difference compare(@Nullable Object live, @Nullable Object copy) {
-    if (live instanceof Repeated && copy instanceof Repeated) {
+    if (live instanceof Shared && copy instanceof Shared) {
       return null;
-    } else if (live instanceof Repeated repeated) {
-      return accept(repeated) ? compare(repeated.content(), copy) : shared(repeated);
-    } else if (copy instanceof Repeated repeated) {
-      return accept(repeated)
-          ? compare(live, repeated.content())
+    } else if (live instanceof Shared shared) {
+      return accept(shared) ? compare(shared.content(), copy) : shared(shared);
+    } else if (copy instanceof Shared shared) {
+      return accept(shared)
+          ? compare(live, shared.content())
           : here("it comes back shared with another field. Let the constructor create its own.");
     } else if (live == null || copy == null) {
       return live == null && copy == null ? null : ofNull(copy);
@@ -88,12 +88,12 @@ final class ImageComparison {
   }
 
   /** Returns whether a restore may add or remove this sharing, and reports it if necessary. */
-  private boolean accept(Repeated repeated) {
-    if (repeated.content() == null || sharing == JsonSharing.REFUSE) {
+  private boolean accept(Shared shared) {
+    if (shared.content() == null || sharing == JsonSharing.REFUSE) {
       return false;
     } else if (sharing == JsonSharing.ALLOW) {
       return true;
-    } else if (!repeated.isInSharedValues()) {
+    } else if (!shared.isInSharedValues()) {
       return false;
     }
     onSharedValue.accept(path());
@@ -110,8 +110,8 @@ final class ImageComparison {
     return new Difference(path(), reason, false);
   }
 
-  private Difference shared(Repeated repeated) {
-    Field first = repeated.firstPlace();
+  private Difference shared(Shared shared) {
+    Field first = shared.firstPlace();
     if (first == null) {
       return here("it is shared with another collection or is a view of one, and comes back as a"
           + " copy. Create a view in a method, or store a copy.");
@@ -270,11 +270,11 @@ final class ImageComparison {
 
   /** Returns a hash that is the same for images without a difference. */
   private int hash(@Nullable Object image) {
-    if (image instanceof Repeated repeated) {
-      Integer hash = hashes.get(repeated.content());
+    if (image instanceof Shared shared) {
+      Integer hash = hashes.get(shared.content());
       if (hash == null) {
-        hash = hash(repeated.content());
-        hashes.put(repeated.content(), hash);
+        hash = hash(shared.content());
+        hashes.put(shared.content(), hash);
       }
       return hash;
     }

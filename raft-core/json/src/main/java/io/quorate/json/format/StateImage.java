@@ -17,7 +17,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * An immutable tree of everything that a state contains. Another thread can compare it with the
  * image of a restored copy, while commands change the state. An image is null, an immutable value
- * itself, a {@link Node} or a {@link Repeated}.
+ * itself, a {@link Node} or a {@link Shared}.
+ *
+ * <p>JSON is a tree, so a mutable object that two fields share comes back as two objects, and a
+ * restored server would then behave differently. The walk therefore marks such places as
+ * {@code Shared}. It judges nothing: {@link ImageComparison} reports a difference if only one of
+ * the two images has such a mark, unless {@link JsonSharing} allows it.
+ *
+ * <p>A <em>value</em> is an object that programs treat as immutable ({@link Layout#isValue}). Two
+ * fields may share it even if it contains a mutable list, so {@link AncestorTracker} notes whether
+ * each occurrence of a mutable object lies inside such a shared value.
  */
 final class StateImage {
   private static final Object[] NONE = {};
@@ -36,12 +45,13 @@ final class StateImage {
       @Nullable Object[] elements) {}
 
   /**
-   * A mutable object that has occurred before, or a view of an unknown one.
+   * A mutable object that has occurred before, or a view such as {@code keySet()}, whose backing
+   * collection the walk cannot find.
    *
    * @param earlier the first occurrence, or those of its wrappers. A view has none.
    * @param content the image of the object, or null for a view and in a cycle
    */
-  record Repeated(
+  record Shared(
       List<Occurrence> earlier,
       AncestorTracker.Scope scope,
       @Nullable Node content) {
@@ -98,7 +108,7 @@ final class StateImage {
     Layout layout = type.layoutOf(value);
     if (layout.kind == Kind.CONSTANT || layout.kind == Kind.ENUM) {
       return value;
-    } else if (layout.isValue || isRestoredLock(value, place)) {
+    } else if (layout.isValue || isRestoredMonitor(value, place)) {
       ancestors.enter();
       Object image = ofObject(layout, value, place);
       ancestors.leaveValue(value);
@@ -107,13 +117,16 @@ final class StateImage {
         && CollectionUnwrapper.isWrapper(layout.type)) {
       return ofWrapper(layout, value, place);
     } else if (layout.kind == Kind.COLLECTION && isRefusedView(value)) {
-      return new Repeated(List.of(), ancestors.ofMutable(), null);
+      return new Shared(List.of(), ancestors.ofMutable(), null);
     }
     return ofObject(layout, value, place);
   }
 
-  /** A {@code new Object()} comes back as an empty map, which a program goes on to share. */
-  private static boolean isRestoredLock(Object value, @Nullable Field place) {
+  /**
+   * Returns whether this was a {@code new Object()} for {@code synchronized}. It comes back as an
+   * empty map, which nobody changes, so it counts as a value.
+   */
+  private static boolean isRestoredMonitor(Object value, @Nullable Field place) {
     return place != null
         && place.getGenericType() == Object.class
         && value instanceof LinkedHashMap<?, ?> map
@@ -133,9 +146,9 @@ final class StateImage {
     AncestorTracker.Scope scope = ancestors.ofMutable();
     Occurrence first = mutables.get(inner);
     if (first != null) {
-      return new Repeated(List.of(first), scope, first.image);
+      return new Shared(List.of(first), scope, first.image);
     } else if (isRefusedView(inner)) {
-      return new Repeated(List.of(), scope, null);
+      return new Shared(List.of(), scope, null);
     }
     viewed.computeIfAbsent(inner, any -> new ArrayList<>(1)).add(new Occurrence(place, scope));
     return ofObject(layout, wrapper, place);
@@ -148,12 +161,12 @@ final class StateImage {
     Occurrence here = new Occurrence(place, ancestors.ofMutable());
     Occurrence first = mutables.putIfAbsent(value, here);
     if (first != null) {
-      return new Repeated(List.of(first), here.scope, first.image);
+      return new Shared(List.of(first), here.scope, first.image);
     }
     List<Occurrence> wrappers = viewed.get(value);
     Node image = node(layout, value, place);
     here.image = image;
-    return wrappers == null ? image : new Repeated(wrappers, here.scope, image);
+    return wrappers == null ? image : new Shared(wrappers, here.scope, image);
   }
 
   private Node node(Layout layout, Object value, @Nullable Field place) {
