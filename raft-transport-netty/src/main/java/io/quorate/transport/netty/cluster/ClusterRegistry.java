@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterRegistry {
   private final NodeId self;
   private final Map<GroupId, GroupView> views = new ConcurrentHashMap<>();
-  private final ClusterSecretRequests questions = new ClusterSecretRequests(this::isMember);
+  private final ClusterSecretRequests secretRequests = new ClusterSecretRequests(this::isMember);
   private final OtherClusters others;
 
   // The following fields are guarded by this object.
@@ -58,8 +58,8 @@ public final class ClusterRegistry {
     views.put(GroupId.FIRST, new GroupView(GroupId.FIRST, view, true));
   }
 
-  public ClusterSecretRequests questions() {
-    return questions;
+  public ClusterSecretRequests secretRequests() {
+    return secretRequests;
   }
 
   public OtherClusters others() {

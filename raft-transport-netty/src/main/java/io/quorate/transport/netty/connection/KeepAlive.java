@@ -65,13 +65,14 @@ public final class KeepAlive extends ChannelInboundHandlerAdapter {
     return new KeepAlive(connection, deadAfter, deadAfter, Role.ASKS, Pong::getDefaultInstance);
   }
 
-  public static KeepAlive answering(
+  public static KeepAlive answeringServer(
       Connection connection, Duration deadAfter, Supplier<Pong> pong) {
     return new KeepAlive(connection, deadAfter, deadAfter, Role.ANSWERS_SERVER, pong);
   }
 
   /** Returns the end that answers a client, which may be silent for the idle timeout. */
-  public static KeepAlive serving(Connection connection, Duration deadAfter, Duration idleTimeout) {
+  public static KeepAlive answeringClient(
+      Connection connection, Duration deadAfter, Duration idleTimeout) {
     return new KeepAlive(
         connection, deadAfter, idleTimeout, Role.ANSWERS_CLIENT, Pong::getDefaultInstance);
   }

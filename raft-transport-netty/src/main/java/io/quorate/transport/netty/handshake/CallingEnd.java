@@ -82,7 +82,9 @@ public interface CallingEnd {
     public Hello hello(SocketAddress end) {
       Hello.Builder hello = Handshake.nodeHello(this, end).toBuilder();
       if (isListed) {
-        hello.getIntroductionBuilder().setQuestion(local.clusters().questions().questionFor(own));
+        hello
+            .getIntroductionBuilder()
+            .setQuestion(local.clusters().secretRequests().questionFor(own));
       }
       return hello.build();
     }
@@ -109,7 +111,7 @@ public interface CallingEnd {
             .build();
       }
       ClusterTold told = verdict == Verdict.NUMBER_MISSING && isListed
-          ? local.clusters().questions().answerTo(target, own)
+          ? local.clusters().secretRequests().answerTo(target, own)
           : null;
       if (told == null) {
         throw Handshake.refusedFor(verdict, own, other);

@@ -177,7 +177,7 @@ public final class HandshakeAcceptor extends HandshakeHandler {
     boolean isValid = ClusterProof.isValid(
         proof.getProof(), ClusterProof.ofCaller(own.provable(), node.hello, node.challenge));
     ClusterNumber told = proof.hasTold()
-        ? local.clusters().questions().takenFrom(introduction, own, proof.getTold())
+        ? local.clusters().secretRequests().takenFrom(introduction, own, proof.getTold())
         : own.isConfirmedBy(introduction, isValid) ? own.provable() : null;
     boolean proved = told != null || (own.hasSecret() && isValid);
     if (told != null) {
@@ -193,7 +193,7 @@ public final class HandshakeAcceptor extends HandshakeHandler {
     CallingNode caller = new CallingNode(node.id, node.hello.getLane(), node.address, own, proved);
     welcome(
         Handshake.welcome(local, node.hello),
-        KeepAlive.answering(
+        KeepAlive.answeringServer(
             connection(),
             local.settings().deadAfter(),
             tellsMore ? local.events().reachability()::pong : Pong::getDefaultInstance),
@@ -208,7 +208,10 @@ public final class HandshakeAcceptor extends HandshakeHandler {
   }
 
   private void noteQuestion(GroupView own, NodeId node, Introduction told) {
-    local.clusters().questions().note(own, node, connection().remoteHost(), told.getQuestion());
+    local
+        .clusters()
+        .secretRequests()
+        .note(own, node, connection().remoteHost(), told.getQuestion());
   }
 
   private GroupView viewFor(Hello hello) throws RefusedException {
@@ -232,7 +235,7 @@ public final class HandshakeAcceptor extends HandshakeHandler {
         Handshake.welcome(local, hello).toBuilder()
             .setIdleTimeoutMillis(idleTimeout.toMillis())
             .build(),
-        KeepAlive.serving(connection(), local.settings().deadAfter(), idleTimeout),
+        KeepAlive.answeringClient(connection(), local.settings().deadAfter(), idleTimeout),
         () -> reception.clientConnected(connection()));
   }
 

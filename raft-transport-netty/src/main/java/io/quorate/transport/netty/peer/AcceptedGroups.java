@@ -83,10 +83,10 @@ final class AcceptedGroups {
     if (told.getDisk() == 0) {
       seedProbes.onMissing(own);
     }
-    if (seedProbes.isOpen(group)) {
+    if (seedProbes.awaitsAnswer(group)) {
       ClusterView others = viewOf(told);
       if (!others.cluster().isKnown()) {
-        seedProbes.onDenied(group);
+        seedProbes.onNoCluster(group);
       } else if (own.view().isToldBy(others)) {
         local.receiver().clusterTold(group, others.cluster());
       }

@@ -20,9 +20,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The questions to a connected server, the caller, about the groups in which this server is a seed
- * without data. They keep a seed that has lost its disk from forming a second cluster. Confined to
- * the event loop.
+ * The questions to a peer that has connected to this server, about the groups in which this server
+ * is a seed without data. They keep a seed that has lost its disk from forming a second cluster.
+ * Confined to the event loop.
  *
  * <p>Suppose that A was the only seed of groups 1 and 2, both have moved on to further members, and
  * A restarts with an empty disk. To A, both groups look new. The member D calls, and its handshake
@@ -33,55 +33,59 @@ import java.util.concurrent.TimeUnit;
  *
  * <pre>
  *   from        to          when
- *   (none)      asked       {@link #ask}, if the caller is no seed of the group
+ *   (none)      asked       {@link #ask}, if the peer is no seed of the group
  *   asked       held        two checks pass without an answer
  *   held        held        every ten checks, which renew the hold and repeat the question
- *   either      (none)      {@link #onDenied}: the caller has no cluster, so the group may form one
+ *   either      (none)      {@link #onNoCluster}: the peer has no cluster, so the group may form one
  *   either      (none)      the group is no empty seed any more, as after a member's answer
  * </pre>
  *
- * <p>A group is in {@link #open} while it is asked or held. If this server is not in the group's
- * configuration, or the caller has stored the group and does not run it, no answer comes and the
- * group stays held.
+ * <p>A group is in {@link #unanswered} while it is asked or held. If this server is not in the
+ * group's configuration, or the peer has stored the group and does not run it, no answer comes and
+ * the group stays held.
  *
- * <p>A caller that is a seed of the group itself holds nothing, and is asked only once. If it has
+ * <p>A peer that is a seed of the group itself holds nothing, and is asked only once. If it has
  * neither data nor a node of the group, {@link #onMissing} reports that for the readiness of this
  * server. Seeds of earlier releases tell it in no other way.
  *
- * <p>A server without extensions would never answer, so it is not asked.
+ * <p>A peer of a release without wire extensions would never answer, so it is not asked.
  *
  * <p>Design: {@code docs/design/membership.md}.
  */
 final class SeedProbes {
-  /** Time between two checks. The first hold comes after two, within the shortest listen time. */
+  /**
+   * Time between two checks. The first hold comes after two of them. That must be less than the
+   * time for which an empty seed listens for members before it forms a cluster, which
+   * {@link SeedCallers#atLeastMinimum} keeps at 300 ms or more.
+   */
   private static final long CHECK_MILLIS = 100;
 
   /** Number of checks between two holds. A hold lasts for three seconds. */
   private static final int CHECKS_PER_HOLD = 10;
 
   private final Connection connection;
-  private final CallingNode caller;
+  private final CallingNode peer;
   private final LocalEnd local;
 
-  /** Groups whose cluster the caller has not denied, each with the check that holds it next. */
-  private final Map<GroupId, Long> open = new HashMap<>();
+  /** Groups about which the peer has not answered, each with the check that holds it next. */
+  private final Map<GroupId, Long> unanswered = new HashMap<>();
 
   private long checks;
   private boolean isCheckScheduled;
 
-  SeedProbes(Connection connection, CallingNode caller, LocalEnd local) {
+  SeedProbes(Connection connection, CallingNode peer, LocalEnd local) {
     this.connection = connection;
-    this.caller = caller;
+    this.peer = peer;
     this.local = local;
   }
 
   /** Asks about a group in which this server is a seed without data. */
   void ask(GroupId group) {
     boolean answers =
-        caller.proved() && caller.lane() == Lane.LANE_CONSENSUS && connection.hasExtensions();
+        peer.proved() && peer.lane() == Lane.LANE_CONSENSUS && connection.hasExtensions();
     if (answers && waits(group)) {
       // A hold cannot be taken back, so a group that is really new gets time for the answer.
-      open.put(group, checks + 2);
+      unanswered.put(group, checks + 2);
       send(group);
       scheduleCheck();
     } else if (answers) {
@@ -89,29 +93,32 @@ final class SeedProbes {
     }
   }
 
-  /** Returns whether a group waits for the caller. A seed speaks for itself. */
+  /**
+   * Returns whether a group waits for the peer. It does not if the peer is a seed too, which sends
+   * its own report. The voters of an empty seed's configuration are the seeds.
+   */
   private boolean waits(GroupId group) {
     GroupView own = local.clusters().view(group);
-    return own != null && own.isEmptySeed() && !own.view().configuration().isVoter(caller.id());
+    return own != null && own.isEmptySeed() && !own.view().configuration().isVoter(peer.id());
   }
 
-  boolean isOpen(GroupId group) {
-    return open.containsKey(group);
+  boolean awaitsAnswer(GroupId group) {
+    return unanswered.containsKey(group);
   }
 
-  /** Notes that the caller has no cluster for this group. */
-  void onDenied(GroupId group) {
-    open.remove(group);
+  /** Notes that the peer has no cluster for this group. */
+  void onNoCluster(GroupId group) {
+    unanswered.remove(group);
   }
 
-  /** Notes that the caller has neither data nor a node of this group. */
+  /** Notes that the peer has neither data nor a node of this group. */
   void onMissing(GroupView own) {
-    if (caller.proved() && own.isEmptySeed() && own.view().configuration().isVoter(caller.id())) {
+    if (peer.proved() && own.isEmptySeed() && own.view().configuration().isVoter(peer.id())) {
       LogId log = new LogId(own.group(), Fork.NONE);
       local
           .receiver()
           .receive(
-              new SeedReport(log, caller.id(), local.self(), 0, ClusterConfiguration.EMPTY, false));
+              new SeedReport(log, peer.id(), local.self(), 0, ClusterConfiguration.EMPTY, false));
     }
   }
 
@@ -121,7 +128,7 @@ final class SeedProbes {
   }
 
   private void scheduleCheck() {
-    if (!isCheckScheduled && !open.isEmpty() && connection.channel().isOpen()) {
+    if (!isCheckScheduled && !unanswered.isEmpty() && connection.channel().isOpen()) {
       isCheckScheduled = true;
       Future<?> unused = connection
           .channel()
@@ -130,16 +137,16 @@ final class SeedProbes {
     }
   }
 
-  /** Holds the groups that still wait, and asks again, because the caller's view may change. */
+  /** Holds the groups that still wait, and asks again, because the peer's view may change. */
   private void check() {
     checks++;
-    open.keySet().removeIf(group -> !waits(group));
+    unanswered.keySet().removeIf(group -> !waits(group));
     isCheckScheduled = false;
     scheduleCheck();
-    for (Map.Entry<GroupId, Long> question : open.entrySet()) {
+    for (Map.Entry<GroupId, Long> question : unanswered.entrySet()) {
       if (question.getValue() <= checks) {
         question.setValue(checks + CHECKS_PER_HOLD);
-        SeedCallers.hold(local, caller.id(), question.getKey());
+        SeedCallers.hold(local, peer.id(), question.getKey());
         send(question.getKey());
       }
     }

@@ -66,8 +66,8 @@ final class Chains {
     return found;
   }
 
-  /** Returns the best certificate of each subject. */
-  static List<X509Certificate> withoutRenewed(List<X509Certificate> certificates) {
+  /** Leaves out each certificate that a renewed one has replaced. */
+  static List<X509Certificate> bestOfEachSubject(List<X509Certificate> certificates) {
     Map<X500Principal, X509Certificate> best = new LinkedHashMap<>();
     for (X509Certificate one : certificates) {
       best.merge(one.getSubjectX500Principal(), one, BinaryOperator.maxBy(BY_VALIDITY));

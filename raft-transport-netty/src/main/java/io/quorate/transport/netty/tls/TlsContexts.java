@@ -101,7 +101,7 @@ record TlsContexts(
     checkChain(files, chain, trust, self != null);
     List<Monitored> monitored = toMonitor(files, chain, authorities);
     if (clientFile != null) {
-      Chains.withoutRenewed(ofClients)
+      Chains.bestOfEachSubject(ofClients)
           .forEach(one ->
               monitored.add(new Monitored(one, clientFile, CertificateExpiry.validityOf(one))));
     }

@@ -32,17 +32,17 @@ class ClusterSecretRequestsTest {
         new ClusterView(
             members.get(1), new ClusterNumber(1, 2), 0, ClusterConfiguration.ofVoters(members)),
         false);
-    ClusterSecretRequests questions = new ClusterSecretRequests(members::contains);
+    ClusterSecretRequests secretRequests = new ClusterSecretRequests(members::contains);
     ByteString question = ClusterSecretRequests.random();
-    questions.note(own, joining, "10.0.0.1", question);
+    secretRequests.note(own, joining, "10.0.0.1", question);
     for (int i = 0; i < 10; i++) {
       members.forEach(
-          node -> questions.note(own, node, "10.0.0.66", ClusterSecretRequests.random()));
+          node -> secretRequests.note(own, node, "10.0.0.66", ClusterSecretRequests.random()));
     }
 
     List<ByteString> answered = new ArrayList<>();
     for (int i = 0; i < 2; i++) {
-      ClusterTold told = Objects.requireNonNull(questions.answerTo(joining, own));
+      ClusterTold told = Objects.requireNonNull(secretRequests.answerTo(joining, own));
       answered.add(told.getQuestion());
     }
     assertThat(answered).contains(question);
@@ -58,14 +58,15 @@ class ClusterSecretRequestsTest {
         new GroupView(GroupId.FIRST, new ClusterView(self, secret, 0, members), false);
     GroupView starting = new GroupView(
         GroupId.FIRST, new ClusterView(self, ClusterNumber.UNKNOWN, 0, members), false);
-    ClusterSecretRequests questions = new ClusterSecretRequests(members::isMember);
+    ClusterSecretRequests secretRequests = new ClusterSecretRequests(members::isMember);
     Introduction member = Introduction.getDefaultInstance();
     ClusterTold.Builder told =
         ClusterTold.newBuilder().setHigh(1).setLow(2).setQuestion(ClusterSecretRequests.random());
 
-    assertThat(questions.takenFrom(member, starting, told.build())).isNull();
-    assertThat(questions.takenFrom(member, started, told.build())).isEqualTo(secret);
-    assertThat(questions.takenFrom(member, started, told.setLow(3).build())).isNull();
+    assertThat(secretRequests.takenFrom(member, starting, told.build())).isNull();
+    assertThat(secretRequests.takenFrom(member, started, told.build())).isEqualTo(secret);
+    assertThat(secretRequests.takenFrom(member, started, told.setLow(3).build()))
+        .isNull();
   }
 
   @Test
@@ -75,12 +76,12 @@ class ClusterSecretRequestsTest {
     NodeId joining = NodeId.of("new");
     GroupView without = view(1, self, List.of(self));
     GroupView with = view(2, self, List.of(self, joining));
-    ClusterSecretRequests questions = new ClusterSecretRequests(joining::equals);
+    ClusterSecretRequests secretRequests = new ClusterSecretRequests(joining::equals);
 
-    questions.note(without, joining, "10.0.0.1", ClusterSecretRequests.random());
+    secretRequests.note(without, joining, "10.0.0.1", ClusterSecretRequests.random());
 
-    assertThat(questions.answerTo(joining, without)).isNull();
-    assertThat(questions.answerTo(joining, with)).isNotNull();
+    assertThat(secretRequests.answerTo(joining, without)).isNull();
+    assertThat(secretRequests.answerTo(joining, with)).isNotNull();
   }
 
   private static GroupView view(long group, NodeId self, List<NodeId> voters) {

@@ -51,7 +51,9 @@ class KeepAliveTest {
   }
 
   private void server(Duration idleTimeout) {
-    channel.pipeline().addLast(KeepAlive.serving(connection, DEFAULTS.deadAfter(), idleTimeout));
+    channel
+        .pipeline()
+        .addLast(KeepAlive.answeringClient(connection, DEFAULTS.deadAfter(), idleTimeout));
   }
 
   private void jump(int time) {

@@ -53,7 +53,7 @@ class HandshakeFuzzTest {
     Proof proof = Proof.newBuilder()
         .setTold(ClusterTold.newBuilder()
             .setLow(1)
-            .setQuestion(LOCAL.clusters().questions().questionFor(OWN)))
+            .setQuestion(LOCAL.clusters().secretRequests().questionFor(OWN)))
         .build();
     List<byte[]> samples = List.of(
         input(FrameType.HELLO, HELLO),

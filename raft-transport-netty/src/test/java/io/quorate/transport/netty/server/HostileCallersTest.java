@@ -84,7 +84,8 @@ class HostileCallersTest {
     Connection connection = new Connection(channel);
     channel
         .pipeline()
-        .addLast(KeepAlive.answering(connection, Duration.ofHours(1), Pong::getDefaultInstance));
+        .addLast(
+            KeepAlive.answeringServer(connection, Duration.ofHours(1), Pong::getDefaultInstance));
     byte[] pings = repeated(Wire.encode(FrameType.PING, Ping.getDefaultInstance()));
     channel.writeInbound(Unpooled.copiedBuffer(pings));
     assertThat(channel.outboundMessages()).hasSize(1);
