@@ -127,7 +127,7 @@ public final class StatusCommand extends ClusterCommand {
   }
 
   /**
-   * Prints a status with its verdict and its identities. Returns whether the given addresses agree
+   * Prints a status with its summary and its identities. Returns whether the given addresses agree
    * on them.
    */
   private boolean print(
@@ -144,11 +144,11 @@ public final class StatusCommand extends ClusterCommand {
     // Only the rows of the table have two spaces between their words.
     int rows = (int) lines.stream().takeWhile(line -> line.contains("  ")).count();
     String disagreement = identities.disagreement(isGroupNamed() ? group() : null);
-    ServiceSummary verdict = history.verdict(disagreement);
-    String sentence = verdict.sentence(
-        isGroupNamed() && !verdict.isSplit() ? "Group " + group().value() : cluster(), 0);
-    map.put("serving", verdict.isServing());
-    map.put("spare", verdict.spare());
+    ServiceSummary summary = history.summary(disagreement);
+    String sentence = summary.sentence(
+        isGroupNamed() && !summary.isSplit() ? "Group " + group().value() : cluster(), 0);
+    map.put("serving", summary.isServing());
+    map.put("spare", summary.spare());
     map.put("sentence", sentence);
     List<ChangeSummary> changes = ChangeSummary.of(overview);
     map.put(
@@ -159,7 +159,7 @@ public final class StatusCommand extends ClusterCommand {
         changes.stream()
             .map(change -> change.progress() + " " + change.advice())
             .toList());
-    lines.addAll(rows, verdict.aboutUnfit());
+    lines.addAll(rows, summary.aboutUnfit());
     lines.add(rows, sentence);
     map.put("releases", overview.releases());
     lines.add(rows, aboutReleases(overview));
@@ -172,7 +172,7 @@ public final class StatusCommand extends ClusterCommand {
       map.put("disagreement", disagreement);
       lines.remove("No problems.");
       lines.add("Check --server, because " + disagreement + ".");
-    } else if (!verdict.isServing() && lines.remove("No problems.")) {
+    } else if (!summary.isServing() && lines.remove("No problems.")) {
       lines.add("No server has reported a cause yet.");
     }
     print(map, String.join(System.lineSeparator(), lines));

@@ -40,7 +40,7 @@ public final class ReportHistory {
    *
    * @param disagreement how the given addresses lead to different clusters, or null
    */
-  public ServiceSummary verdict(@Nullable String disagreement) {
+  public ServiceSummary summary(@Nullable String disagreement) {
     Overview overview = recent.getLast().overview;
     Map<GroupId, Availability> groups = new TreeMap<>();
     overview
@@ -53,8 +53,8 @@ public final class ReportHistory {
   }
 
   /**
-   * Returns whether it is too early for a verdict, because work of the first look is unfinished,
-   * and the verdict would change if it stayed so.
+   * Returns whether it is too early for a summary, because work of the first look is unfinished,
+   * and the summary would change if it stayed so.
    */
   public boolean needsAnotherLook() {
     return old == null

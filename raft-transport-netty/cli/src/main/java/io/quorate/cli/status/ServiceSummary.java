@@ -39,7 +39,7 @@ public record ServiceSummary(Map<GroupId, Availability> groups, boolean isSplit)
         : 0;
   }
 
-  /** Returns the verdict about a subject. It mentions the problems if nothing else shows them. */
+  /** Returns the summary about a subject. It mentions the problems if nothing else shows them. */
   public String sentence(String name, long problems) {
     if (isSplit) {
       return "Two different clusters answer to the name " + name + ".";

@@ -49,7 +49,7 @@ public final class ClusterMonitor {
   private volatile Frame frame;
 
   /**
-   * Carries out the rounds that a first verdict needs.
+   * Carries out the rounds that a first summary needs.
    *
    * @param allowsStopped whether a group that no server runs is no problem
    */
@@ -124,8 +124,8 @@ public final class ClusterMonitor {
     var json = object("cluster", cluster, "time", sample.time(), "answeredAt", answeredAt);
     json.put("level", headline.level());
     json.put("sentence", headline.sentence());
-    json.put("serving", headline.verdict().isServing());
-    json.put("spare", headline.verdict().spare());
+    json.put("serving", headline.summary().isServing());
+    json.put("spare", headline.summary().spare());
     json.put("findings", notices.stream().limit(MAX_NOTICES).map(Notice::toJson).toList());
     json.put("findingCount", notices.size());
     json.put("silentSince", sample.silentSince());

@@ -11,15 +11,15 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** The sentence at the top of the page, with its colour. */
-record Headline(Level level, String sentence, ServiceSummary verdict) {
+record Headline(Level level, String sentence, ServiceSummary summary) {
   static Headline of(String name, Collection<GroupView> groups, List<Notice> notices) {
     Map<GroupId, Availability> services = new TreeMap<>();
     groups.forEach(group -> services.put(group.id(), group.service()));
-    ServiceSummary verdict = new ServiceSummary(
+    ServiceSummary summary = new ServiceSummary(
         services, notices.stream().anyMatch(notice -> FindingKind.TWO_CLUSTERS.is(notice.kind())));
     long problems =
         notices.stream().filter(notice -> notice.level().isProblem()).count();
-    Level level = verdict.isServing() && problems > 0 ? Level.WARN : Level.of(verdict.state());
-    return new Headline(level, verdict.sentence(name, problems), verdict);
+    Level level = summary.isServing() && problems > 0 ? Level.WARN : Level.of(summary.state());
+    return new Headline(level, summary.sentence(name, problems), summary);
   }
 }

@@ -22,7 +22,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** The verdict from a series of reports. Most have no findings, like those of earlier releases. */
+/** The summary from a series of reports. Most have no findings, like those of earlier releases. */
 class ServiceSummaryTest {
   private static final String WHOLE = "x is serving, and can lose 1 more server.";
   private static final String NO_SPARE = "x is serving, but cannot lose another server.";
@@ -114,7 +114,7 @@ class ServiceSummaryTest {
             new TreeMap<>()),
         now,
         now);
-    return history.verdict(null).sentence("x", 0);
+    return history.summary(null).sentence("x", 0);
   }
 
   private void commit(long index) {
@@ -173,7 +173,7 @@ class ServiceSummaryTest {
     b.stored = 10;
     after(0);
     assertThat(after(3_000)).isEqualTo(NO_SPARE);
-    assertThat(history.verdict(null).aboutUnfit()).singleElement().asString().startsWith("b ");
+    assertThat(history.summary(null).aboutUnfit()).singleElement().asString().startsWith("b ");
     c.answers = false;
     assertThat(after(500)).isEqualTo("x is not serving: no quorum stores the leader's entries.");
     b.stored++;
