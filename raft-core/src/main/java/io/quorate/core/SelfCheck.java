@@ -32,9 +32,10 @@ import org.jspecify.annotations.Nullable;
  * is not repeated). It is healthy again as soon as the problem is gone.
  *
  * <p>Only the first check of a leader has a {@link #deadline}. The others compare their times in
- * whichever batch comes next, so they are late by up to a heartbeat. A leader with one of their
- * problems never becomes {@link Quiescence quiescent}. A quiescent follower reports its lost disk
- * only when it wakes, but its leader reports that disk too.
+ * whichever batch comes next, so they are late by up to a heartbeat or, without a leader, an
+ * election timeout. A leader with one of their problems never becomes {@link Quiescence quiescent}.
+ * A quiescent follower reports its lost disk only when it wakes, but its leader reports that disk
+ * too.
  *
  * <p>If a leader's state is beyond repair and no other voter can take over, {@link #cannotGoOn}
  * tells the core to stop.

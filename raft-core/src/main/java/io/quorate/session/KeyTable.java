@@ -22,7 +22,10 @@ import org.jspecify.annotations.Nullable;
 final class KeyTable {
   static final int MAX_RESULT_BYTES = 64 << 10;
 
-  /** Room for results, for each key that the table may have. One result may use that of others. */
+  /**
+   * Room for results, for each key that the table may have. One result may use that of others. The
+   * Javadoc of {@code RaftNode.Builder} and {@code docs/use/idempotency-keys.md} promise this size.
+   */
   private static final int RESULT_BYTES_PER_KEY = 256;
 
   private static final SessionDecision APPLY = new SessionDecision.Apply();

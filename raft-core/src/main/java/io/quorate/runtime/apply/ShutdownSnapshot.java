@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * has these results and the sessions, and only refers to the database for the state.
  *
  * <p>The closing thread calls {@link #request} and waits for {@link #ended}. The applier sees the
- * request, and calls either {@link #take}, once, or {@link #skip}. Any of its exits calls
- * {@code skip} again, and so does the closing thread if there is no need or no applier.
+ * request, and calls either {@link #take}, once, or {@link #skip}. An exception that ends the
+ * applier calls {@code skip} too, and so does the closing thread if there is no need or no applier.
  *
  * <p>The snapshot compacts the log, because frequent restarts would otherwise keep a snapshot from
  * ever becoming due. A diverged or unchecked state gets no such snapshot, because a rollback needs

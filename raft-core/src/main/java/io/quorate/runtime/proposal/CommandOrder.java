@@ -38,7 +38,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>The second path is for a command with an idempotency key in a group that has not switched such
- * keys on yet. An urgent command with such a key takes it too.
+ * keys on yet. An urgent command with such a key takes it too. Later own commands without a key
+ * wait behind it, at most for their {@link KeyWaitTimeout}.
  *
  * <p>An own command is one of a caller on this server. It keeps its place in the
  * {@link OrderedCommandQueue} until it ends, so B waits there for the retry of A. A remote client's

@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>In version 1, a claim has a deadline in the time of the entries, and {@link #expire} ends
  *       it. Tombstones end in this way in all versions.
- *   <li>Since version 2, a claim has a {@link Claim.CountedLease}, whose rules are in
- *       {@link Leases}.
+ *   <li>A claim that was acquired or renewed since version 2 has a {@link Claim.CountedLease},
+ *       whose rules are in {@link Leases}.
  * </ul>
  */
 final class Locks {

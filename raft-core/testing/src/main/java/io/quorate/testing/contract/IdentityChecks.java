@@ -113,7 +113,11 @@ final class IdentityChecks {
     return new ClusterView(self, ClusterNumber.UNKNOWN, diskId, configuration);
   }
 
-  /** Checks that two servers get no messages from each other until they join the same cluster. */
+  /**
+   * Checks that two servers get no messages from each other until they join the same cluster. A
+   * third server only shows that messages flow meanwhile. It may hear both, and waiting for a
+   * message discards the earlier ones in its inbox.
+   */
   private static void requireSeparate(TransportRig rig, Station a, Station b) throws Exception {
     Station c = rig.start(new ClusterView(C, a.view().cluster(), 0, MEMBERS));
     for (int i = 1; i <= 20; i++) {

@@ -5,7 +5,10 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Model of a register, with or without compare-and-set. */
+/**
+ * Model of a register, with or without compare-and-set. Values are compared with {@code equals},
+ * here and in {@link Outcome#allows}, as {@link Action} promises.
+ */
 record RegisterModel(boolean comparesAndSets) implements SequentialModel<RegisterModel.Held> {
   /** Value of the register, which can be null. */
   record Held(@Nullable Object value) {

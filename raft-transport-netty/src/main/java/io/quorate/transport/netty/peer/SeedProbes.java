@@ -60,7 +60,7 @@ final class SeedProbes {
    */
   private static final long CHECK_MILLIS = 100;
 
-  /** Number of checks between two holds. A hold lasts for three seconds. */
+  /** Number of checks after which a hold is renewed. A hold lasts for three seconds. */
   private static final int CHECKS_PER_HOLD = 10;
 
   private final Connection connection;
