@@ -103,6 +103,8 @@ import java.io.InputStream;
  */
 public abstract class JsonStateMachine<S, C, R> implements StateMachine<C, R> {
   private final StoredState<S> stored;
+
+  /** The test tools find this field by its name, and compare no other field of this class. */
   private S state;
 
   /**

@@ -36,6 +36,8 @@ public final class TypedStateMachine<S> implements TimedStateMachine<TypedComman
   private final StoredState<S> stored;
   private final PacedDigest<S> digest;
   private final MistakeCheck<S> check;
+
+  /** The test tools find this field by its name, and compare no other field of this class. */
   private S state;
 
   TypedStateMachine(TypedService<S> service) {

@@ -14,6 +14,10 @@ import java.util.function.ToLongFunction;
 
 /** The gauges of a {@link RaftUsage}. All exist at once, because the structures may start later. */
 final class UsageMeters {
+  /**
+   * The keys of {@link RaftUsage#limits}, which {@code Usage.bySetting} of the structures defines.
+   * A key that is missing here gets no gauge, and a name that is no key reads as 0.
+   */
   private static final List<String> SETTINGS =
       List.of("maxLockRequests", "maxWaiters", "maxCounters", "maxMapEntries", "maxMapBytes");
   private static final RaftUsage.Limit NONE = new RaftUsage.Limit(0, 0);

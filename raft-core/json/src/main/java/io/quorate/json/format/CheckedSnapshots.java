@@ -24,7 +24,7 @@ public final class CheckedSnapshots<S> {
   private static final String REMEDY =
       "Store only the types that docs/use/json.md lists, or make the field transient.";
 
-  /** A recursive type has paths without number. */
+  /** A recursive type has paths without number. {@link JsonSharing#WARN} states this limit. */
   private static final int MAX_REPORTED_PATHS = 10;
 
   private final Logger log;

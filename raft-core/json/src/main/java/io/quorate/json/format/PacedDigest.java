@@ -24,6 +24,10 @@ public final class PacedDigest<S> {
   /** Size of the JSON from which a snapshot stalls the commands for about a second. */
   private static final long OUTGROWN_BYTES = 50_000_000;
 
+  /**
+   * {@code docs/use/typed-commands.md} states this period and the two sizes above.
+   * {@code TypedStateMachine.configure} states the period and the smaller size.
+   */
   private static final long PERIOD_SECONDS = 30;
 
   private final StoredJson<S> json;

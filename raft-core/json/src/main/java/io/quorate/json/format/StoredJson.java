@@ -107,7 +107,7 @@ public final class StoredJson<T> {
     return writer;
   }
 
-  /** Returns a new writer that accepts {@link TransientContentCheck}, and leaves it out. */
+  /** Returns a new writer without the {@link TransientContentCheck}, so it omits such content. */
   ObjectWriter lossyWriter() {
     return Mappers.builder(frontend).build().writerFor(root);
   }
