@@ -21,7 +21,10 @@ import org.sqlite.SQLiteConnection;
  * never decides anything, so all servers agree.
  */
 final class DeepStack implements AutoCloseable {
-  /** No statement within SQLite's limit of a million bytes has more levels by itself. */
+  /**
+   * No statement within SQLite's limit of a million bytes has more levels by itself.
+   * {@code docs/use/sqlite.md} states this limit.
+   */
   static final long MAX_LEVELS = 1_000_000;
 
   /** The levels that fit into the JVM's default stack, beside the caller's frames. */

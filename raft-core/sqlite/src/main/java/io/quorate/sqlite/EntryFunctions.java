@@ -12,7 +12,8 @@ import org.sqlite.SQLiteConnection;
  * The replacements of {@code random}, {@code randomblob} and {@code total_changes}.
  *
  * <p>Block n of a command's random bytes is the SHA-256 of three big-endian longs: the entry's
- * index, its time in milliseconds, and n, which counts from 0. Each call begins a new block.
+ * index, its time in milliseconds, and n, which counts from 0. Each call begins a new block. All
+ * releases must compute the same values; see {@link StateRow#FORMAT}.
  */
 final class EntryFunctions {
   private final SQLiteConnection db;

@@ -21,7 +21,10 @@ final class ReaderPool {
   /** The steps of SQLite's virtual machine between two looks at the clock. */
   private static final int STEPS_PER_CHECK = 10_000;
 
-  /** Only a read that the node does not know can hold up a restore here. It may be an export. */
+  /**
+   * Only a read that the node does not know can hold up a restore here. It may be an export.
+   * {@link SqliteStateMachine#read} states this time.
+   */
   private static final long RESTORE_WAIT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   interface FileChange {

@@ -17,7 +17,8 @@ import org.sqlite.core.Codes;
  * and can stop a statement at the largest rowid.
  *
  * <p>The hashes of one command's rows are added, so the order in which a query plan visits them
- * does not matter. The sums of the commands form a chain.
+ * does not matter. The sums of the commands form a chain. The database stores that chain, so the
+ * hashes belong to {@link StateRow#FORMAT}.
  */
 final class RowDigest {
   private static final List<String> EVENTS = List.of("INSERT", "UPDATE", "DELETE");

@@ -14,6 +14,10 @@ import java.util.List;
  */
 record Table(
     String name, boolean hasRowid, boolean hasSequence, List<String> key, List<String> columns) {
+  /**
+   * The query for the application's tables. It must end with its WHERE clause, because callers
+   * append conditions.
+   */
   static final String NAMES =
       "SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT GLOB 'sqlite_*' AND name <> 'quorate_state'";
 

@@ -4,7 +4,10 @@ package io.quorate.sqlite;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The division of a script into statements and tokens, at the places where SQLite divides it. */
+/**
+ * The division of a script into statements and tokens, at the places where SQLite divides it.
+ * {@link RowDigest} hashes the tokens of schema changes, so other tokens would change the digest.
+ */
 final class Tokenizer {
   private static final String SPACES = " \t\n\013\f\r";
   private static final char BYTE_ORDER_MARK = 0xfeff;
