@@ -7,6 +7,7 @@ import java.util.TreeMap;
 
 /** The attribute with which a member announces a separate address for clients. */
 public final class ClientAddress {
+  /** Operators set this attribute by its name, which {@code docs/operate/deployment.md} states. */
   private static final String ATTRIBUTE = "quorate.clients";
 
   private ClientAddress() {}

@@ -218,7 +218,10 @@ final class LoadShedding {
     return missedTimeout > 0;
   }
 
-  /** Returns whether a command that is about to be sent must fail instead. */
+  /**
+   * Returns whether a command that is about to be sent must fail instead. Call it only to decide
+   * that, because a true result also prolongs the shedding.
+   */
   boolean sheds(ClientSession.Call call, long now) {
     if (now - missedAt > missedTimeout) {
       missedTimeout = 0;

@@ -33,7 +33,10 @@ import io.quorate.session.SessionCommand;
  * </ul>
  */
 public interface UrgentCommands {
-  /** Number of bytes that urgent commands may use beyond each limit of the other commands. */
+  /**
+   * Number of bytes that urgent commands may use beyond each limit of the other commands.
+   * {@code docs/operate/configuration.md} states it.
+   */
   int RESERVE_BYTES = 2 << 20;
 
   /** The rule of all other codecs. */
@@ -71,7 +74,10 @@ public interface UrgentCommands {
     return new Marking<>(codec, rule);
   }
 
-  /** Returns the rule of this codec. */
+  /**
+   * Returns the rule of this codec. A codec that wraps another one hides its rule, unless the
+   * wrapper implements this interface too.
+   */
   static UrgentCommands of(Codec<?> codec) {
     return codec instanceof UrgentCommands urgent ? urgent : NONE;
   }

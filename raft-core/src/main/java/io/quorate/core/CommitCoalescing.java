@@ -20,7 +20,10 @@ import io.quorate.model.NodeId;
  * <p>Design: {@code docs/design/core-and-runtime.md}.
  */
 final class CommitCoalescing {
-  /** Number of its own delays for which a consent holds. The follower renews it after half. */
+  /**
+   * Number of its own delays for which a consent holds. The follower renews it after half. With the
+   * default delay of 50 ms, this gives the 2 s that {@code RaftServer} states.
+   */
   static final int CONSENT_DELAYS = 40;
 
   private final NodeState state;

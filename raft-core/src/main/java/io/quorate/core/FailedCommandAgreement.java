@@ -48,7 +48,10 @@ final class FailedCommandAgreement {
     }
   }
 
-  /** Decides all outcomes that can be decided now. */
+  /**
+   * Decides all outcomes that can be decided now. Call it only while {@link LeaderLog#mayAppend}
+   * holds, because it appends entries.
+   */
   void flush(Leader leader) {
     // The leader has applied these commands, so they count as applied without more reports.
     for (Progress follower : leader.followers) {

@@ -90,7 +90,10 @@ final class ForkTermJump {
     return state.now - wonAt < state.options.electionTimeout();
   }
 
-  /** Returns the term of the election that begins now. */
+  /**
+   * Returns the term of the election that begins now. It also forgets the pre-votes, so call it
+   * only once for each election.
+   */
   long nextTerm() {
     long term = jumping.containsAll(granting)
         ? highTerm()
