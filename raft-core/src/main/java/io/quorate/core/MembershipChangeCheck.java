@@ -20,10 +20,14 @@ record MembershipChangeCheck(NodeState state, MemberProbe memberProbe) {
   /**
    * Number of election timeouts for which the successor may gain nothing. A state machine shows no
    * progress while it restores a snapshot, which can take minutes.
+   * {@code docs/operate/membership.md} states this number.
    */
   private static final int MAX_ELECTION_TIMEOUTS = 300;
 
-  /** One pause of a member must not undo a change whose new voters have already caught up. */
+  /**
+   * One pause of a member must not undo a change whose new voters have already caught up. A round
+   * lasts an election timeout, and {@code RaftNode.change} states the resulting time.
+   */
   private static final int MAX_MISSED_ROUNDS = 2;
 
   /** Begins to ask the members. All checks of one change use the answers. */
@@ -38,7 +42,8 @@ record MembershipChangeCheck(NodeState state, MemberProbe memberProbe) {
   }
 
   /**
-   * Returns whether the leader may append the next configuration now.
+   * Returns whether the leader may append the next configuration now. A call also begins the next
+   * round of the probe if one is due.
    *
    * @throws Impossible if waiting longer would not help
    */

@@ -202,7 +202,10 @@ final class Persistence {
     promises.add(message);
   }
 
-  /** Returns the next write, or null if there is nothing to write and no message waits. */
+  /**
+   * Returns the next write, or null if there is nothing to write and no message waits. The write
+   * counts as pending from now on, and no later call returns its entries or messages again.
+   */
   Effect.@Nullable Persist next(NodeState state) {
     boolean voted =
         written.term() != state.currentTerm || !Objects.equals(written.votedFor(), state.votedFor);

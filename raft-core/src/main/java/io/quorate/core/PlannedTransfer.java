@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
  * would let every request wait.
  */
 final class PlannedTransfer {
-  /** Number of election timeouts for which the target may gain nothing on the leader. */
+  /**
+   * Number of election timeouts for which the target may gain nothing on the leader.
+   * {@code RaftNode.transferLeadership} states this number.
+   */
   private static final int MAX_IDLE_TIMEOUTS = 10;
 
   /** Requests that wait for this transfer. */
@@ -51,7 +54,10 @@ final class PlannedTransfer {
     return true;
   }
 
-  /** Returns whether the transfer can begin, must wait, or has failed. */
+  /**
+   * Returns whether the transfer can begin, must wait, or has failed. A call may choose another
+   * target, and begins the next round of the probe if one is due.
+   */
   MemberProbe.Result check() {
     NodeId best = isToAnyVoter ? LeadershipTransfer.best(state, leader) : null;
     if (best != null) {

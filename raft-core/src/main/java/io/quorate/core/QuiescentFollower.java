@@ -75,7 +75,9 @@ final class QuiescentFollower {
   /**
    * Returns whether to leave a pre-vote unanswered while the leader gets an election timeout to
    * show that it leads. The candidate asks again soon. A refusal would instead make it wait for its
-   * next timeout, also if this server is about to notice that the leader is lost.
+   * next timeout, also if this server is about to notice that the leader is lost. For a quiescent
+   * follower, the first call starts the election timer, and each call that returns true wakes the
+   * leader.
    */
   boolean defers(NodeId candidate) {
     NodeId known = state.role.leader();

@@ -21,7 +21,10 @@ import io.quorate.core.progress.Progress;
  * </pre>
  */
 record SendLimits(NodeState state, FullDisks fullDisks, Thrift thrift) {
-  /** Returns whether the follower gets its messages in this flush. */
+  /**
+   * Returns whether the follower gets its messages in this flush. Also notes the answer in the
+   * follower, because {@link #deadline} must include the release of held entries.
+   */
   boolean maySendNow(Leader leader, Progress follower) {
     follower.setHeld(thrift.holdsBack(leader, follower));
     return !follower.isHeld();

@@ -63,7 +63,8 @@ public record CoreStatus(
    * @param lostDisk whether the follower uses another disk than the one on which it became a member
    * @param diskFull whether the disk of the follower has no room for further commands
    * @param difference entries since which the follower's state differs from the leader's, or null
-   * @param heardAt time of the newest answer, or time at which replication began
+   * @param heardAt time of the newest answer, or time at which replication began. It is
+   *     {@link Long#MAX_VALUE} while the group is quiescent, so that the follower counts as heard.
    */
   public record FollowerStatus(
       NodeId id,

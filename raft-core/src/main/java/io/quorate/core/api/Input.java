@@ -226,8 +226,8 @@ public sealed interface Input {
 
   /**
    * The process of a server has ended. If that server is the leader, its followers behave as if
-   * they knew no leader, and start an election after a short random delay. The core ignores this
-   * input while a promise to the leader holds.
+   * they knew no leader, and start an election after a short random delay. While a promise to the
+   * leader holds, a follower keeps its leader, and its turn comes after the end of the promise.
    *
    * <p>If the input names this server, another server has taken it for ended, and a quiescent
    * leader wakes up.

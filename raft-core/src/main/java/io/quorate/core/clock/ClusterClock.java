@@ -215,7 +215,10 @@ public final class ClusterClock {
     return monotonic.entryTime();
   }
 
-  /** Returns the time for the next entry of this leader. */
+  /**
+   * Returns the time for the next entry of this leader. Unlike {@link #peek}, this raises
+   * {@link #entryTime}, which the hard state stores.
+   */
   public long next(ClusterConfiguration configuration, long now) {
     if (millis(now) != calculatedAt) {
       calculatedAt = millis(now);

@@ -45,7 +45,7 @@ public final class DigestMajority {
   private final @Nullable StateDigest ofMajority;
 
   /**
-   * Creates the jury of one index.
+   * Finds the majority among the digests of one index.
    *
    * @param voters number of all voters with state machines, also of those without a case
    */

@@ -468,7 +468,10 @@ public final class Progress {
     return Math.min(matchIndex, contact.reachedIndex());
   }
 
-  /** Returns the name of the mode, for the status. */
+  /**
+   * Returns the name of the mode, for the status. {@code RaftStatus} shows these texts to users,
+   * and {@code MemberFindings} compares them.
+   */
   public String mode() {
     return mode instanceof Probe ? "probe" : mode instanceof Replicate ? "replicate" : "snapshot";
   }

@@ -10,7 +10,8 @@ public final class RelayMonitor {
 
   /**
    * Returns whether the source has left the learner without committed entries for this long. Once
-   * this is so, it stays so until the learner has caught up.
+   * this is so, it stays so until the learner has caught up. Only the calls of this method start
+   * and reset the measurement.
    */
   public boolean neglects(Progress learner, long commitIndex, long timeoutNanos, long now) {
     if (learner.matchIndex() >= commitIndex) {
