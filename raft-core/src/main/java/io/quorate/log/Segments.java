@@ -127,6 +127,7 @@ final class Segments implements AutoCloseable {
     FreeFiles source = canRescue() && !free.hasSpare() ? rescue : free;
     SegmentAppender first = end == null ? start(source, fromFirstEntry()) : resume(end);
     if (first == null) {
+      // FileDescriptors.isLack recognises the failure by this text.
       throw new FileSystemException(files.path(""), null, "Too many open files");
     }
     this.appender = first;

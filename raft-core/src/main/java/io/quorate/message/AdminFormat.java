@@ -101,6 +101,10 @@ final class AdminFormat {
     return new WireReader(Envelope.open(bytes, subject).content(), subject);
   }
 
+  /**
+   * Writes {@link Kind} and {@link Form} by the names of their constants, so an earlier release
+   * cannot read a change with a new or renamed constant.
+   */
   private static void writeChange(WireWriter out, MembershipChange change) {
     out.putList(change.steps(), step -> out.putText(step.kind().name()).putNode(step.node()));
     out.putList(

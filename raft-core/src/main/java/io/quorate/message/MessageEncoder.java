@@ -165,6 +165,7 @@ record MessageEncoder(WireWriter out) implements Message.Handler<WireWriter> {
 
   @Override
   public WireWriter onProposeResponse(ProposeResponse response) {
+    // The result travels by its name, and an earlier release cannot decode a name that it lacks.
     return type(MessageType.PROPOSE_RESPONSE)
         .putLong(response.request())
         .putText(response.result().name());

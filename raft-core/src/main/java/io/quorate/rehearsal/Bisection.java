@@ -21,8 +21,8 @@ final class Bisection {
   private Bisection() {}
 
   /**
-   * Moves the stage to an entry up to {@code last} that has the fault, although the entry before it
-   * does not. Returns the fault, or null if it does not appear.
+   * Moves the releases to an entry up to {@code last} that has the fault, although the entry before
+   * it does not. Returns the fault, or null if it does not appear.
    *
    * @param good index at which the probe is expected to find nothing
    */

@@ -25,6 +25,7 @@ final class NewCommandCheck {
    */
   private record Sample(Bytes command, String novelty) {}
 
+  /** {@link Rehearsal#run(Release, Release)} states this number. */
   private static final int MAX_FAILED = 100;
 
   /**

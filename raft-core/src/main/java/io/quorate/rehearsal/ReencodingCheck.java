@@ -30,7 +30,7 @@ final class ReencodingCheck {
     this.isOver = releasePair.isTwice;
   }
 
-  /** Tests the batch that the stage has just played. Only the first problem is added. */
+  /** Tests the batch that the releases have just played. Only the first problem is added. */
   void check(List<LoggedCommand> batch) throws IOException {
     if (isOver) {
       return;

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Reads entries from the segments. Any thread may use it, also while the log changes. Each read
  * opens the files that it needs, so the number of open files does not grow with the log.
  *
- * <p>The {@link SparseIndex} say in which run an entry is, and the {@link Extents} which parts of
+ * <p>The {@link SparseIndex} says in which run an entry is, and the {@link Extents} which parts of
  * the run belong to the group.
  */
 public final class EntryReader {

@@ -9,7 +9,7 @@ import java.util.List;
  * other groups: it still verifies each record, and takes the group and the indexes from the record.
  *
  * <p>The places include entries that the group has removed, because only the {@link SparseIndex}
- * say what belongs to the log. From an anchor on, the first record of the group with an index of
+ * says what belongs to the log. From an anchor on, the first record of the group with an index of
  * the anchor's run is the right one.
  */
 interface Extents {

@@ -2,7 +2,7 @@
 package io.quorate.log.index;
 
 /**
- * The division of the memory of the index. Half of it is for the {@link SparseIndex} and their
+ * The division of the memory of the index. Half of it is for the {@link SparseIndex} and its
  * copies, and an eighth each for the {@link Extents} of the newest segment, of a scan, and of two
  * segments whose files wait for room.
  *

@@ -20,7 +20,7 @@ record ScatterLimit(long factor) {
   /** Number of doublings after which no segment is large enough to end a run. */
   private static final int MAX_DOUBLINGS = 24;
 
-  /** Returns the spread for an index with so many positions. */
+  /** Returns the limit for an index with so many positions. */
   static ScatterLimit of(long positions, IndexBudget budget) {
     long doublings = positions / budget.positionsPerDoubling();
     return new ScatterLimit(NARROWEST.factor << Math.min(doublings, MAX_DOUBLINGS));
