@@ -73,14 +73,14 @@ final class ReleasePair {
         history, launcher.startOld(), launcher.startNew(), launcher.isTwice(), launcher, directory);
   }
 
-  /** Ends both JVMs, and returns a stage with new ones. */
+  /** Ends both JVMs, and returns a pair with new ones. */
   ReleasePair restart() throws IOException {
     old.close();
     next.close();
     return start(history, launcher, directory);
   }
 
-  /** Returns a stage on which the new release runs twice. This one is of no use afterwards. */
+  /** Returns a pair in which the new release runs twice. This one is of no use afterwards. */
   ReleasePair newReleaseTwice(History other) throws IOException {
     RunningRelease again = old;
     if (!isTwice) {

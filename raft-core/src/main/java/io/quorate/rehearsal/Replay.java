@@ -60,7 +60,7 @@ final class Replay {
 
   /**
    * Compares the entries between the first and the last checkpoint. Returns the first difference,
-   * or null with the stage at the last checkpoint.
+   * or null with both releases at the last checkpoint.
    *
    * @param budget time for further checkpoints between the given ones
    */

@@ -161,8 +161,8 @@ final class RestoredTwin {
   }
 
   /**
-   * Returns the problem of this twin if it comes before this index, or null. It moves the stage to
-   * find the first entry whose snapshot has the problem.
+   * Returns the problem of this twin if it comes before this index, or null. It may rewind and
+   * replay both releases to find the first entry whose snapshot has the problem.
    */
   @Nullable
   RehearsalProblem problemBefore(long index) throws IOException {

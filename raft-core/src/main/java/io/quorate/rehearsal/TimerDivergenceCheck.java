@@ -18,7 +18,10 @@ final class TimerDivergenceCheck {
 
   private TimerDivergenceCheck() {}
 
-  /** Returns the difference with what is known about its timers. It may move the stage. */
+  /**
+   * Returns the difference with what is known about its timers. It may rewind and replay both
+   * releases.
+   */
   static RehearsalProblem explain(
       ReleasePair releasePair, RehearsalProblem difference, Comparison states) throws IOException {
     long index = difference.index();

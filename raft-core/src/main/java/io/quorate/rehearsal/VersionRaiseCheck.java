@@ -27,7 +27,7 @@ final class VersionRaiseCheck {
   private final ReleasePair releasePair;
   private final long[] checkpoints;
 
-  /** Takes over the new release of a stage that has replayed the whole log. */
+  /** Takes over the new release of a pair that has replayed the whole log. */
   VersionRaiseCheck(ReleasePair replayed, List<Bytes> samples) throws IOException {
     History history = replayed.history;
     int version = replayed.next.version();

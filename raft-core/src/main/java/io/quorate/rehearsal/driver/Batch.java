@@ -23,7 +23,11 @@ final class Batch {
   private final @Nullable Codec<Object> results;
   private final Pulse pulse;
 
-  /** The class of the commands if the starter has chosen their codec. Its rules then hold. */
+  /**
+   * The class of the commands if no codec is named, so that the starter or a
+   * {@code TypedStateMachine} has chosen it. The two further rules in the comment of
+   * {@code Release} then hold.
+   */
   private final @Nullable Class<?> starterCommands;
 
   /** For the starter, the last command of each class. */
@@ -147,6 +151,11 @@ final class Batch {
     }
   }
 
+  /**
+   * Writes the texts of a command and of its outcome. The first is empty if this release cannot
+   * describe the command, so that {@code ReleasePair} shows the other release's text, or else the
+   * bytes.
+   */
   void describe(Slot slot, int position, DataOutput out) throws IOException {
     String command;
     try {

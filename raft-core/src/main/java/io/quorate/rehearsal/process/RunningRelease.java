@@ -184,7 +184,7 @@ public final class RunningRelease implements AutoCloseable {
         Request.READ, Slot.MAIN, stallTimeout, arguments, in -> list(in, commands.size(), one));
   }
 
-  /** Returns the variants of the commands, or none unless the starter has chosen the codec. */
+  /** Returns the variants of the commands, or none if the codec is named. */
   public List<Variant> variants() throws IOException {
     return jvm.call(
         Request.VARIANTS,
