@@ -17,7 +17,7 @@ import org.jspecify.annotations.NullMarked;
 /** Raises the term of a repaired log to an operator's value; see {@code Recovery}. */
 @NullMarked
 public final class TokenFloor {
-  /** Highest term to which the servers of a fork follow a jump. */
+  /** Highest term to which the servers of a fork follow a jump: {@code ForkTermJump.MAX_TERM}. */
   private static final long MAX_TOKEN = 1L << 52;
 
   private TokenFloor() {}

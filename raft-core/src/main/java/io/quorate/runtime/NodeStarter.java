@@ -29,7 +29,8 @@ public final class NodeStarter {
 
   /**
    * Longest delay of a message that only reports a commit. Without the delay, a leader with few
-   * commands would send twice as many messages.
+   * commands would send twice as many messages. {@code RaftServer} and {@code docs/use/groups.md}
+   * state this delay and the next.
    */
   private static final long COMMIT_DELAY_NANOS = 5_000_000;
 
@@ -39,7 +40,10 @@ public final class NodeStarter {
   /** Enough commits to even out the jitter of a disk. */
   private static final int THRIFT_WINDOW = 32;
 
-  /** A witness applies nothing, and sends entries only in the short times in which it leads. */
+  /**
+   * A witness applies nothing, and sends entries only in the short times in which it leads.
+   * {@code RaftServer.Builder.memoryBytes} states this size.
+   */
   private static final long WITNESS_CACHE_BYTES = 64 << 10;
 
   private NodeStarter() {}

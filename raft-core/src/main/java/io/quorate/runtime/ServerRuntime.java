@@ -51,6 +51,7 @@ import org.jspecify.annotations.Nullable;
 public sealed class ServerRuntime permits SingleNodeServer {
   private static final SafeLogger LOG = SafeLogger.limited(ServerRuntime.class);
 
+  /** {@code RaftNode.close} and {@code RaftServer.close} state this time. */
   static final Duration CLOSE_LIMIT = Duration.ofSeconds(10);
 
   private final ServerNodes nodes = new ServerNodes();
@@ -274,7 +275,8 @@ public sealed class ServerRuntime permits SingleNodeServer {
   }
 
   /**
-   * Unlike a probe, leaves the {@link WaitingGroups} as they are, because nobody gets the answer.
+   * Unlike a probe, does not tell the {@link WaitingGroups} that a group or the server is ready,
+   * because nobody gets the answer.
    */
   private AllClearLog.Check checkForLog() {
     SortedMap<GroupId, Health> groups = new TreeMap<>();

@@ -173,7 +173,11 @@ public final class ApplyParts<C, R> implements AutomaticEntries.Needs {
     node.applier().post(new ApplyWorker.Barrier(new CompletableFuture<>()));
   }
 
-  /** Returns the index of the last applied entry, even in the middle of a batch. */
+  /**
+   * Returns the index of the last applied entry, even in the middle of a batch. For a state in a
+   * database, an entry counts only once it is committed there. A restored snapshot does not raise
+   * this index, and it is 0 until the first entry after the start.
+   */
   @Override
   public long appliedIndex() {
     return commands.appliedIndex();

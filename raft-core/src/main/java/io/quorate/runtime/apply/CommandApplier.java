@@ -223,7 +223,9 @@ final class CommandApplier<C, R> {
   }
 
   /**
-   * Applies an entry.
+   * Applies an entry. {@link SessionReplay#pass} must make the same decisions about the sessions,
+   * because it replaces this method in a rehearsal and for the entries that a state on disk
+   * contains.
    *
    * @param proposal the proposal for this entry, or null if it was made on another server
    * @throws CommandFailure if the command cannot be applied

@@ -19,7 +19,10 @@ public final class Timers {
   /** The deadline of a state without timers. */
   public static final long NONE = Long.MAX_VALUE;
 
-  /** Number of calls in a row that stops a server if they do not move a database's deadline on. */
+  /**
+   * Number of calls in a row that stops a server if they do not move a database's deadline on.
+   * {@code TimedStateMachine} and {@code docs/use/timers.md} state it.
+   */
   public static final int MAX_UNMOVED_CALLS = 100_000;
 
   private static final SafeLogger LOG = SafeLogger.limited(Timers.class);
@@ -61,7 +64,10 @@ public final class Timers {
     isKnown = false;
   }
 
-  /** Lets the state machine do what is due before an entry with this time. */
+  /**
+   * Lets the state machine do what is due before an entry with this time. The rehearsal's
+   * {@code Replica.fireTimers} has a copy of this rule and its limit, which must stay the same.
+   */
   public void advanceTo(long time) {
     if (timed instanceof DurableStateMachine) {
       callUntilNothingIsDue(timed, time);

@@ -33,7 +33,9 @@ public final class QuorumMonitor {
 
   /**
    * Returns whether this server leads, and writes wait or would wait: no quorum can store entries,
-   * the commit index stands still, or the outcome of a command is open.
+   * the commit index stands still, or the outcome of a command is open. Only the calls of this
+   * method measure for how long the commit index has stood still, so the first call does not see a
+   * stall.
    */
   public boolean isShort(CoreStatus status, long now) {
     long next = status.commitIndex() < status.last().index() ? status.commitIndex() + 1 : 0;

@@ -26,7 +26,11 @@ public final class AppliedPositions {
     return of(group, snapshot.lastIncluded(), snapshot.configuration());
   }
 
-  /** Returns a hash, because the number is a secret. Databases store it, so it never changes. */
+  /**
+   * Returns a hash, because the number is a secret. Databases store it, so it never changes. The
+   * text is empty while the number is unknown, which {@code StoredPosition} and
+   * {@link StatePosition#cluster} rely on.
+   */
   public static String identity(GroupId group, ClusterNumber cluster) {
     return cluster.isKnown() ? GroupIdentity.of(group, cluster).toString() : "";
   }

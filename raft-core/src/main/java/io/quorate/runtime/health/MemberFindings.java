@@ -34,6 +34,7 @@ final class MemberFindings {
   /** Time after which a member counts as stuck if it lacks entries and receives none. */
   private static final long STUCK_NANOS = TimeUnit.SECONDS.toNanos(30);
 
+  /** {@code docs/operate/troubleshooting.md} states this limit. */
   private static final long MAX_CLOCK_MILLIS = TimeUnit.SECONDS.toMillis(10);
 
   /**

@@ -29,6 +29,7 @@ public final class NodeHealth {
   /**
    * Longest time for which a restarted node is not ready because no majority has compared its
    * state. The others may be down, or of a release that sends no verdict.
+   * {@code docs/operate/monitoring.md} states this time.
    */
   private static final long VERDICT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -89,7 +90,10 @@ public final class NodeHealth {
     this.foundIndex = coreHandle.status().last().index();
   }
 
-  /** Returns the present health of this node. */
+  /**
+   * Returns the present health of this node. The call also notes that a follower with a full disk
+   * must catch up, and may begin a read that wakes a quiescent group.
+   */
   public Health check() {
     // Read this first. A server that has just caught up may have learned that it lost its vote.
     boolean mayLackEntries = leader.mayLackEntries();

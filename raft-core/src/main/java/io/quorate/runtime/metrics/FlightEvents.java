@@ -11,7 +11,10 @@ import jdk.jfr.Name;
 import jdk.jfr.StackTrace;
 import jdk.jfr.Timespan;
 
-/** Events for the flight recorder of the JDK. They cost almost nothing while no recording runs. */
+/**
+ * Events for the flight recorder of the JDK. They cost almost nothing while no recording runs.
+ * {@code docs/operate/monitoring.md} lists their names.
+ */
 final class FlightEvents {
   private FlightEvents() {}
 

@@ -176,7 +176,10 @@ public final class WaitingGroups {
     return questions;
   }
 
-  /** Returns whether the server may be ready although this group is not. */
+  /**
+   * Returns whether the server may be ready although this group is not. The group may remember the
+   * answer and the time of the call, and later answers depend on both.
+   */
   public boolean isLeftOut(GroupId group) {
     CoreHandle core = running.get(group);
     if (core == null || core.status().stopReason() != null) {
