@@ -56,6 +56,10 @@ public final class PendingWatch<T> extends PendingRequest<Optional<T>> {
     return false;
   }
 
+  /**
+   * Returns the failure for the deadline. After the first look it also remembers that object, which
+   * {@link #fail} turns into an empty result.
+   */
   @Override
   protected RaftException timeout() {
     RaftException failure = timeUp;

@@ -15,7 +15,10 @@ final class WatchQueue {
   /** Longest time for which conditions run before the next batch of commands. */
   private static final long TURN_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
 
-  /** Length of the pause after a turn, as a multiple of the time that was spent in vain. */
+  /**
+   * Length of the pause after a turn, as a multiple of the time that was spent in vain. The Javadoc
+   * of {@code RaftNode.readWhen} states the resulting share of a sixteenth.
+   */
   private static final int PAUSE_FACTOR = 15;
 
   /** A turn may only seem long, for example because of the garbage collector. */
@@ -30,7 +33,7 @@ final class WatchQueue {
   private long pausedUntil;
 
   /**
-   * Creates an empty line.
+   * Creates an empty queue.
    *
    * @param look runs the condition of a watch, and returns whether the watch goes on waiting
    */

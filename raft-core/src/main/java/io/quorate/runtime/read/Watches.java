@@ -18,21 +18,24 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The waiting watches of one node. A watch whose condition has named a key sleeps until the state
- * machine names that key, and any other watch until the next change. Then it joins a line.
+ * machine names that key, and any other watch until the next change. Then it joins a queue.
  *
  * <p>Only the applier uses an object. Design: {@code docs/design/core-and-runtime.md}.
  *
  * <p>Only the hash of a key is kept. So a watch has a fixed size, and no {@code equals} runs inside
  * {@code apply} on only those servers that have watches.
  *
- * <p>A named key only moves its watches to a line. Their conditions run after the batch, when a
+ * <p>A named key only moves its watches to a queue. Their conditions run after the batch, when a
  * database has committed it and no failed command is open.
  *
- * <p>There are two lines, each with its own sixteenth of the time. Keys with at most 32 watches
+ * <p>There are two queues, each with its own sixteenth of the time. Keys with at most 32 watches
  * have one. Crowded keys, watches without a key, and all watches after a restore share the other.
  */
 public final class Watches {
-  /** Number of watches of one key beyond which they would hold up those of other keys. */
+  /**
+   * Number of watches of one key beyond which they would hold up those of other keys. The Javadoc
+   * of {@code WatchKeys} states this number.
+   */
   static final int MAX_PROMPT = 32;
 
   /** The watches of the node whose applier runs on this thread. */
@@ -43,13 +46,13 @@ public final class Watches {
 
   private final List<PendingWatch<?>> unnamed = new ArrayList<>();
 
-  /** The line for keys with few watches. */
+  /** The queue for keys with few watches. */
   private final WatchQueue prompt;
 
   private final WatchQueue crowded;
   private final CleanupSchedule cleanup = new CleanupSchedule();
 
-  /** Number of watches that sleep or stand in a line, including the ended ones. */
+  /** Number of watches that sleep or wait in a queue, including the ended ones. */
   private int size;
 
   /** What the running condition has named. */

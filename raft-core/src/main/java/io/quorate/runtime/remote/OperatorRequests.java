@@ -168,6 +168,7 @@ record OperatorRequests(ServedNode<?, ?> served) {
     if (!(request.action() instanceof ClientRequest.ReleaseLock release)) {
       throw new IllegalStateException("unhandled request: " + request.action());
     }
+    // The index 0 tells ToolClient.releaseLock that there was no such handle.
     return node.api()
         .propose(locks.releaseOf(release.lock(), release.fence()), timeout)
         .thenApply(applied -> new ClientResponse(

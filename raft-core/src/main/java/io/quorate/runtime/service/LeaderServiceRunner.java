@@ -20,6 +20,8 @@ public final class LeaderServiceRunner implements LeaderService.Registration {
   private static final SafeLogger LOG = SafeLogger.queued(LeaderServiceRunner.class);
 
   private static final long FIRST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  /** The Javadoc of {@code LeaderService} states this limit. */
   private static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   /** Starts the service of a user in a term that this server leads. */

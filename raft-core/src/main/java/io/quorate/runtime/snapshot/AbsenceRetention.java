@@ -36,7 +36,11 @@ public final class AbsenceRetention {
     this.light = light;
   }
 
-  /** Returns whether the snapshot waits. It is overdue by these bytes, or negative if it cannot. */
+  /**
+   * Returns whether the snapshot waits. It is overdue by these bytes, or negative if it cannot.
+   * Each call also sets this node's claim to the server's space for retained logs, so a call with a
+   * negative number gives that space back.
+   */
   public boolean postpones(long overdueBytes, long now) {
     boolean isWanted = overdueBytes >= 0 && isAwaited(coreHandle.status(), now);
     return snapshots.retainLog(isWanted ? overdueBytes + 1 : 0);

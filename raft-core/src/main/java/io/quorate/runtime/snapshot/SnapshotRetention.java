@@ -31,7 +31,7 @@ final class SnapshotRetention {
    * Creates an object for one group.
    *
    * @param needed returns the index below which this server needs no snapshot
-   * @param inUse returns whether a snapshot is being sent
+   * @param inUse returns whether a transfer, a backup or a kept capture needs a snapshot
    */
   SnapshotRetention(
       SnapshotStore store,

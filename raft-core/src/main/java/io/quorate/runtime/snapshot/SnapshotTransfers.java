@@ -30,7 +30,10 @@ public final class SnapshotTransfers implements Workers.Handler<SnapshotTransfer
   /** The server's own state machine has written a snapshot that other members may use. */
   record Share(StoredSnapshot snapshot) implements Task {}
 
-  /** A client reads a part of a snapshot. The action never throws. */
+  /**
+   * A client reads a part of a snapshot. The action never throws. {@link SnapshotWriter} posts an
+   * empty action to wake this worker for the reviews of the {@link CaptureKeeper}.
+   */
   record Read(Runnable action) implements Task {}
 
   private final SnapshotSender sender;

@@ -6,7 +6,10 @@ import java.lang.management.ManagementFactory;
 
 /** The stack of the threads that apply commands. A thread occupies only the part that it uses. */
 final class StackSize {
-  /** Native code such as SQLite recurses deeply, and an overflow there ends the process. */
+  /**
+   * Native code such as SQLite recurses deeply, and an overflow there ends the process.
+   * {@code docs/use/sqlite.md} states this size.
+   */
   private static final long LEAST_BYTES = 8 << 20;
 
   /** The bytes of the stack, which is never smaller than {@code -Xss} demands. */
