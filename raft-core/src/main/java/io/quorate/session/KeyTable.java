@@ -20,6 +20,10 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 final class KeyTable {
+  /**
+   * Largest result that is kept, which {@code docs/use/idempotency-keys.md} states.
+   * {@link KeyTableEntry#readFrom} refuses a larger one in a snapshot.
+   */
   static final int MAX_RESULT_BYTES = 64 << 10;
 
   /**
@@ -32,7 +36,7 @@ final class KeyTable {
 
   private final Map<KeyTableEntry, KeyTableEntry> byKey = new LinkedHashMap<>();
 
-  /** The same uses from {@link #first} on, the oldest first. A capture copies only this array. */
+  /** The same entries from {@link #first} on, oldest first. A capture copies only this array. */
   private final List<KeyTableEntry> byAge = new ArrayList<>();
 
   private int first;

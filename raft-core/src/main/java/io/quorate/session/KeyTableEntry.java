@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An idempotency key with its first command. Uses are equal if their keys are. A use does not
+ * An idempotency key with its first command. Entries are equal if their keys are. An entry does not
  * change after the outcome of its command is known, so another thread can write it to a snapshot.
  *
  * <pre>
@@ -20,7 +20,7 @@ final class KeyTableEntry implements Comparable<KeyTableEntry> {
   /** Size of the stored form without the result. */
   static final int HEADER_BYTES = 4 * Long.BYTES + Integer.BYTES;
 
-  /** Takes the place of a use that has ended, so that its result can be collected. */
+  /** Takes the place of an entry that has ended, so that its result can be collected. */
   static final KeyTableEntry ENDED = new KeyTableEntry(0, 0, 0, 0);
 
   private final long high;
@@ -76,7 +76,7 @@ final class KeyTableEntry implements Comparable<KeyTableEntry> {
     }
   }
 
-  /** Returns the use that {@link #writeTo} wrote, or null if the size of its result is invalid. */
+  /** Returns the entry that {@link #writeTo} wrote, or null if its result has an invalid size. */
   static @Nullable KeyTableEntry readFrom(ByteBuffer source) {
     KeyTableEntry keyEntry =
         new KeyTableEntry(source.getLong(), source.getLong(), source.getLong(), source.getLong());

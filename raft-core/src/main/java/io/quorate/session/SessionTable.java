@@ -46,7 +46,10 @@ public final class SessionTable {
 
   private static final SessionDecision APPLY = new SessionDecision.Apply();
 
-  /** Open sessions. The least recently used one is the first. */
+  /**
+   * Open sessions. The least recently used one is the first. Even {@code get} changes this order,
+   * which decides on all servers which session ends next, so a query must not call it.
+   */
   private final Map<SessionId, Session> sessions = new LinkedHashMap<>(16, 0.75f, true);
 
   /** The most recently used session, or null if it is not known. */
@@ -267,7 +270,10 @@ public final class SessionTable {
     return terms.termAt(index);
   }
 
-  /** Returns whether the last command belongs to a remote client. */
+  /**
+   * Returns whether the last command belongs to a remote client. The answer is valid only after
+   * {@link #decide} has allowed a command of a session.
+   */
   public boolean isOfClient() {
     return latest != null && !latest.limits().ofServer();
   }
