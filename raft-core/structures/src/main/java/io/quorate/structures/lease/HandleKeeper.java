@@ -134,7 +134,11 @@ public final class HandleKeeper {
     return locks;
   }
 
-  /** Reads the clock itself, because a process that was paused can run before its timer does. */
+  /**
+   * Reads the clock itself, because a process that was paused can run before its timer does. If the
+   * lease is too old, this call ends the handle as lost. It also logs a loss that is not logged
+   * yet.
+   */
   public synchronized boolean isHeld(Handle handle) {
     boolean isAlive = isAlive(handle);
     logLoss(handle);

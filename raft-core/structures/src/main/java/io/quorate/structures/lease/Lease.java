@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What this process knows of one of its claims. Only the {@link LeaseKeeper} writes the fields,
- * under its monitor.
+ * under its monitor, except that the {@link Acquisition} sets {@link #mayBeHandle} and completes
+ * {@link #requested}.
  */
 public final class Lease {
   /** The phases, in their order. Each can be followed by {@code ENDED}. */
@@ -26,7 +27,10 @@ public final class Lease {
   public final ClaimId id;
   public final LockName lock;
 
-  /** The only thread that can release the lock, or null for a candidate. */
+  /**
+   * The only thread that can release the lock, or null for a candidate, a handle, a process lease
+   * or a registration.
+   */
   final @Nullable Thread thread;
 
   /** Succeeds when the request has any outcome. */

@@ -146,7 +146,11 @@ public final class LeaseKeeper {
     return end(lease);
   }
 
-  /** Reads the clock itself, because a process that was paused can run before its timer does. */
+  /**
+   * Reads the clock itself, because a process that was paused can run before its timer does. If the
+   * lease is too old, this call ends it as lost and tells its holder. The timer relies on that to
+   * notice a loss.
+   */
   public boolean isHeld(Lease lease) {
     synchronized (this) {
       if (lease.phase != Phase.HELD || ageOf(lease) < trustNanos || lease.isOfRegistration) {

@@ -21,7 +21,10 @@ public final class LeaseShares {
   public static final long MIN_RENEWED_MILLIS = 100;
 
   private static final int TICKS = 20;
+
+  /** {@code docs/use/locks.md} and the Javadoc of {@code LockHandle.isHeld} state this 85 %. */
   private static final int TRUSTED_TICKS = 17;
+
   private static final int TICKS_TO_RENEWAL = 5;
 
   private LeaseShares() {}
