@@ -33,13 +33,19 @@ import org.jspecify.annotations.Nullable;
  * so that they leave the watches to the listeners.
  */
 final class RemovalWatcher {
-  /** A remote client has room for these beyond the watches of its listeners. */
+  /**
+   * A remote client has room for these in {@code RunningClient.RESERVED_WATCHES}, beyond the
+   * watches of its listeners. The Javadoc of {@code Registration} states this number.
+   */
   private static final int MAX_WATCHES = 32;
 
   /** Time for which a cancelled watch may keep its place in a client. */
   private static final long CANCEL_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-  /** Leaves the {@link Poller}, a read and a write the rest of a second. */
+  /**
+   * Leaves the {@link Poller}, a read and a write the rest of a second. {@code Registration}
+   * promises to write a removed entry again within that second.
+   */
   private static final long MAX_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   /** No version or cursor is negative. */

@@ -35,6 +35,7 @@ public final class ConnectionMonitor {
   /** A question that the servers of every release answer. */
   private static final Question PROBE = new Question.CounterValue("-");
 
+  // The Javadoc of Structures states these bounds, and that a period is a quarter of the lease.
   private static final long MIN_PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
   private static final long MAX_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(5);
   private static final int TICKS_IN_PERIOD = 5;
@@ -89,6 +90,10 @@ public final class ConnectionMonitor {
     listener.wake();
   }
 
+  /**
+   * Returns the delay of the next tick, and sets {@link #isTicking} and {@link #nextTickAt}.
+   * {@link Ticker#repeat} calls it before each {@link #tick}, which reads that time.
+   */
   private synchronized long nextTickNanos() {
     // A stopped node never returns, and the timer's thread must be able to end.
     isTicking = !listeners.isEmpty() && !(hasNodeStopped && state == ConnectionState.DISCONNECTED);

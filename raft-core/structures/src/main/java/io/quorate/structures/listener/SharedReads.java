@@ -34,7 +34,10 @@ import java.util.function.Consumer;
  */
 public final class SharedReads {
   public static final int MAX_IN_FLIGHT = 16;
+
+  /** The budget, which the Javadoc of {@code Subscription} states. */
   public static final long MAX_WAITING_BYTES = 16 << 20;
+
   private static final int KEY_OVERHEAD = 128;
 
   /** An answer with the keys of its page, if it has one. */

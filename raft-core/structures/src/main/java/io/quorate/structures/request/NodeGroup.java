@@ -21,7 +21,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The group as one of its members reaches it. */
 public final class NodeGroup implements Group {
-  /** The limit of listeners, unless the node has room for more watches. */
+  /**
+   * The limit of listeners, unless the node has room for more watches. {@code docs/use/maps.md} and
+   * the public Javadoc state this number.
+   */
   public static final int MAX_LISTENERS = 1 << 17;
 
   /** A local watch sleeps through an outage. Only the next one fails, and so causes a warning. */

@@ -26,7 +26,8 @@ public interface Ticker {
 
   /**
    * Runs a task until the next delay is {@link #STOP}. Each turn first plans the next one, so
-   * neither a failure of the task nor a full heap ends the turns.
+   * neither a failure of the task nor a full heap ends the turns. The turn that gets {@link #STOP}
+   * does not run the task.
    */
   default void repeat(Runnable task, long firstDelayNanos, LongSupplier nextDelayNanos) {
     class Turn implements Runnable {

@@ -11,6 +11,10 @@ import java.util.function.Supplier;
 public record Request<T>(
     Session session, Supplier<CompletableFuture<Result>> sender, Function<Result, T> meaning) {
 
+  /**
+   * Sends the request. Even a refusal uses {@code Scope.newFuture}, so that a wait for a derived
+   * stage runs no other task.
+   */
   public CompletableFuture<T> async() {
     return session.isClosed() ? session.refuseClosed() : sender.get().thenApply(meaning);
   }

@@ -7,7 +7,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The limits that no setting changes. Each check throws an {@link IllegalArgumentException}. */
+/**
+ * The limits that no setting changes. Each check throws an {@link IllegalArgumentException}. The
+ * public Javadoc and {@code docs/use/maps.md} state most of these limits. Commands are also checked
+ * when they are decoded, so a lower limit would make existing logs unreadable.
+ */
 public final class Bounds {
   public static final int MAX_VALUE_BYTES = 1 << 20;
   public static final int MAX_BATCH = 10_000;

@@ -4,7 +4,10 @@ package io.quorate.structures.state;
 import io.quorate.model.Bytes;
 import java.util.zip.CRC32C;
 
-/** The hashes of the digest. Servers store digests, so a later release must compute the same. */
+/**
+ * The hashes of the digest. Servers store digests, so a later release must compute the same.
+ * {@link Maps#slotOf} uses them too, and snapshots store those slots.
+ */
 final class Hashes {
   private Hashes() {}
 

@@ -3,7 +3,8 @@ package io.quorate.structures.state;
 
 /**
  * Learns of the leases of version 2, whose ends are not in the replicated state. The state machine
- * calls it on the thread that applies commands, so no method may block or throw.
+ * calls it on the thread that applies commands, so no method may block or throw. The pause
+ * {@link Owners#NEXT_STEP} also arrives as a lease, although it has no claim.
  */
 public interface LeaseObserver {
   /** Gets the setting of the server, before any lease. */

@@ -12,6 +12,10 @@ package io.quorate.structures.state;
  * @param mapBytes bytes of all maps, with an overhead for each entry
  */
 public record Limits(int lockRequests, int waiters, int counters, int mapEntries, long mapBytes) {
+  /**
+   * The limits before the first {@link Command.SetLimits}, so other values would change the results
+   * of existing logs. {@code Structures.Builder} states them.
+   */
   public static final Limits DEFAULT = new Limits(100_000, 10_000, 100_000, 250_000, 128L << 20);
 
   public Limits {

@@ -3,6 +3,7 @@ package io.quorate.structures.state;
 
 /** The name of a lock. An election is a lock too, and has names of its own. */
 public record LockName(boolean isElection, String name) implements Comparable<LockName> {
+  // Logs and snapshots store these prefixes, and the servers recognise such elections by them.
   private static final String PROCESS = "\0process ";
   private static final String REGISTRATION = PROCESS + "registration ";
 

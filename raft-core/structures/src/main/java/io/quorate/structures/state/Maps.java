@@ -25,13 +25,22 @@ import org.jspecify.annotations.Nullable;
  * keys in its slot.
  */
 final class Maps {
-  /** Bytes that an entry counts beside its names and its value: about what it needs in the heap. */
+  /**
+   * Bytes that an entry counts beside its names and its value: about what it needs in the heap. It
+   * decides which writes are refused, so a change needs a new version of the group.
+   * {@code Structures.Builder.maxMapBytes} states it.
+   */
   static final int ENTRY_OVERHEAD = 300;
 
+  /** Snapshots store slots by their numbers, and {@code Versioned} states how many there are. */
   private static final int REMOVAL_SLOTS = 1 << 16;
+
   private static final long NEVER = 0;
 
-  /** Entries that expire in one step from version 2 on. A step takes far less than its pause. */
+  /**
+   * Entries that expire in one step from version 2 on. A step takes far less than its pause. The
+   * replicated state depends on both numbers, and {@code ReplicatedMap} states them.
+   */
   static final int EXPIRY_BATCH = 1000;
 
   static final long EXPIRY_PAUSE_MILLIS = 20;
@@ -146,7 +155,10 @@ final class Maps {
     return Result.YES;
   }
 
-  /** Returns an entry for a write, which never sees one that only waits for its step. */
+  /**
+   * Returns an entry for a write, which never sees one that only waits for its step. It removes
+   * such an entry, so a question must not call it.
+   */
   private @Nullable Item live(MapKey key, long now) {
     Item item = table.get(key);
     if (item != null

@@ -23,7 +23,7 @@ public record Result(Status status, long number, @Nullable Bytes value) {
     STALE_FENCE,
     /** The value is a sentence that names the limit. */
     OVER_LIMIT,
-    /** The group has too low a version for the command. */
+    /** The group has too low a version for the command. The number is the version that it has. */
     OLD_VERSION
   }
 

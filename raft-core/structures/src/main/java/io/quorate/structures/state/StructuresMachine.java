@@ -257,7 +257,11 @@ public final class StructuresMachine
     return result.isYes();
   }
 
-  /** Returns the answer if it differs from the one that the watch knows. */
+  /**
+   * Returns the answer if it differs from the one that the watch knows. For some questions, it also
+   * tells {@link WatchKeys} what the watch waits for, so each change of their answers must call
+   * {@code WatchKeys.changed}.
+   */
   public Optional<Result> answerIfChanged(Question.Watch watch) {
     Question question = watch.question();
     if (question instanceof Question.Lookup lookup) {
