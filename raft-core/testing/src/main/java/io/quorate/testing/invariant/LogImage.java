@@ -85,7 +85,7 @@ public final class LogImage {
     return holds(index) ? entry(index).term() : -1;
   }
 
-  /** Returns whether the log has this entry, or begins after it. */
+  /** Returns whether the log has this entry, or begins directly after it. */
   public boolean holds(EntryId entry) {
     return termAt(entry.index()) == entry.term();
   }

@@ -60,7 +60,10 @@ public record SearchBounds(
   private static final long MILLISECOND = 1_000_000;
   private static final long ELECTION_TIMEOUT = 10_000 * MILLISECOND;
 
-  /** Highest limit for any kind of event. */
+  /**
+   * Highest limit for any kind of event. {@link Budget} also uses it as the mask of a counter of
+   * four bits.
+   */
   static final int MOST = 15;
 
   public SearchBounds {
