@@ -43,7 +43,7 @@ public final class PlanRunner<C, R, S extends StateMachine<C, R>> {
 
   private final Function<Settings, Workload<C, R, S>> workloads;
 
-  /** Creates a player. The function returns the workload for the settings of a run. */
+  /** Creates a runner. The function returns the workload for the settings of a run. */
   public PlanRunner(Function<Settings, Workload<C, R, S>> workloads) {
     this.workloads = workloads;
   }

@@ -7,7 +7,7 @@ import io.quorate.testing.scenario.cluster.ScenarioFailure;
 /**
  * An expectation that is checked after every step.
  *
- * @param text the line that declares the watch
+ * @param text the line that declares the expectation
  * @param always true if the expectation must always hold, false if it must never hold
  */
 record StandingExpectation(String text, Expectation expectation, boolean always) {

@@ -157,7 +157,7 @@ public final class Words {
     return options(List.of(allowed));
   }
 
-  /** Reads options and flags as {@link #options(Option[])} does. */
+  /** Reads options and flags as {@link #options(LineOption[])} does. */
   public GivenOptions options(List<? extends LineOption<?>> allowed) throws SyntaxException {
     GivenOptions options = new GivenOptions();
     while (token().kind() == Token.Kind.WORD) {

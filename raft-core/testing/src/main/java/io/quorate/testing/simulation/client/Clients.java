@@ -428,7 +428,10 @@ public final class Clients<C, R, S extends StateMachine<C, R>> {
     };
   }
 
-  /** Checks the answers to all clients against the model of the workload, if there is one. */
+  /**
+   * Checks the answers to all clients against the model of the workload, if there is one. That
+   * check ends the history: later requests are not recorded, and later calls check nothing.
+   */
   public void checkHistory() {
     SequentialModel<?> model = workload.model().orElse(null);
     if (model == null || hasHistoryEnded) {

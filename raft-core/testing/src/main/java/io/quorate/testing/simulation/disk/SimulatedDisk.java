@@ -32,7 +32,11 @@ import org.jspecify.annotations.Nullable;
  * <p>Only one thread may use this class. Several threads may use the opened log and snapshots.
  */
 public final class SimulatedDisk {
-  /** Kinds of faults that happen when the disk is used next. */
+  /**
+   * Kinds of faults that happen when the disk is used next. Each must equal the name of its action
+   * in a plan, because {@code World} leaves the counting of these actions to
+   * {@link DiskObserver#faultHappened}.
+   */
   public static final Set<String> PENDING_FAULTS =
       Set.of("fail-reads", "fail-sync", "misdirect", "lose-write");
 

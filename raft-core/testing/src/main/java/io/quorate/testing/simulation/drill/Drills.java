@@ -29,8 +29,8 @@ import java.util.concurrent.TimeUnit;
  * Drills for a healthy cluster. Each drill creates a situation for which the correct behaviour is
  * exactly known.
  *
- * <p>{@link LeaderDrills} and {@link IsolationDrills} contain the drills of two topics, and this
- * class contains the others.
+ * <p>{@link LeaderDrills} and {@link IsolationDrills} contain the drills of two topics, which this
+ * class runs among its own. {@link Healing} runs this class and further drills.
  */
 final class Drills<C, R, S extends StateMachine<C, R>> {
   /** Number of simultaneous proposals. */
@@ -142,8 +142,7 @@ final class Drills<C, R, S extends StateMachine<C, R>> {
     cluster.requireSameLeader(before, "although nothing happened");
     long beats = nanos / TimeUnit.MILLISECONDS.toNanos(settings.heartbeatMillis()) + 2;
     // The leader may send its newest snapshot to a witness in this time, and a designated server
-    // one
-    // that it takes only now. Each part has an answer.
+    // one that it takes only now. Each part has an answer.
     boolean isSent =
         settings.witness() || (settings.designated() && newestSnapshot() > newestSnapshot);
     long parts = isSent ? network.chunksSent(GroupId.FIRST) - chunks : 0;

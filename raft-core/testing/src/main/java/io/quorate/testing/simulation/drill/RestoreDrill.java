@@ -38,7 +38,7 @@ import java.util.stream.IntStream;
  * servers begin with the backup. They must have the state of its last entry, and continue with
  * tokens above all earlier ones.
  *
- * <p>The backup is the only real file of a simulation. It lies in a temporary directory.
+ * <p>The backup is a real file in a temporary directory, outside the simulated disks.
  */
 final class RestoreDrill<C, R, S extends StateMachine<C, R>> implements AutoCloseable {
   private static final int TIMEOUTS_TO_BACK_UP = 20;

@@ -25,7 +25,8 @@ public final class CannotApplyException extends NamelessException {
 
   /**
    * Returns whether a server stopped because servers disagree about a command, because its database
-   * was down, or because the cluster uses a later version of the commands.
+   * was down, or because the cluster uses a later version of the commands. The phrases here and
+   * below must match the stop reasons that the core and the runtime write.
    */
   public static boolean isReason(String stopReason) {
     return stopReason.contains("install a later release")

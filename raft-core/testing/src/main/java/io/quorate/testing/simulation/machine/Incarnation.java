@@ -7,7 +7,8 @@ import io.quorate.testing.simulation.time.SimulatedWorkers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The incarnation of a server process, from its start to its end.
+ * The replica of one group in one process of a server, from its start to its end. All replicas in a
+ * process share its workers.
  *
  * @param database the database around the state machine, or null if the state is in none
  * @param isWitness whether the server is a witness, which never uses the state machine

@@ -169,14 +169,14 @@ public sealed interface Action {
   /**
    * Flips a bit of the log.
    *
-   * @param where position in the file, from 0 for its beginning to 1 for its end
+   * @param where position among the sectors that contain data, at least 0 and less than 1
    */
   record Rot(NodeId server, double where) implements Fault {}
 
   /**
    * Lets the next write overwrite an older part of the log.
    *
-   * @param where position in the file, from 0 for its beginning to 1 for its end
+   * @param where position among the sectors that contain data, at least 0 and less than 1
    */
   record Misdirect(NodeId server, double where) implements Fault {}
 

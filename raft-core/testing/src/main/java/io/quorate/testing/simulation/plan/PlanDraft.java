@@ -10,6 +10,7 @@ import java.util.SplittableRandom;
 
 /** A plan that is being drawn, with its random numbers. */
 final class PlanDraft {
+  /** One millisecond. All times and durations of a draft are in microseconds. */
   static final long MILLI = 1000;
 
   private SplittableRandom random;

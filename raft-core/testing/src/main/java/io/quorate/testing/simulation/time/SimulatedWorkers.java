@@ -17,7 +17,9 @@ import org.jspecify.annotations.Nullable;
  * The workers of one server process, on the caller's thread and in virtual time. They can be slow,
  * stand still, and die between two tasks.
  *
- * <p>Each worker has a thread of its own, unless its name {@linkplain #share shares} a few.
+ * <p>Each worker has a thread of its own, unless its name {@linkplain #share shares} a few. A name
+ * must equal the one with which the runtime creates the worker, such as {@code log-writer}, because
+ * a delay for an unknown name is silently ignored.
  */
 public final class SimulatedWorkers implements Workers {
   /** Longest time that a task waits for an idle worker. */

@@ -94,6 +94,10 @@ public final class ResidentProcess<C, R> {
     return answer;
   }
 
+  /**
+   * Returns the name. For a server it must be the bare id, because {@link ResidentHost} finds the
+   * server by this text.
+   */
   @Override
   public String toString() {
     return name;

@@ -106,12 +106,12 @@ public final class Server<C, R, S extends StateMachine<C, R>> implements StateMa
     return startMode instanceof StartMode.Seeds;
   }
 
-  /** Returns the number of the present or last incarnation, counted from 1. */
+  /** Returns the number of the present or last process, counted from 1. */
   int lifeNumber() {
     return lifeNumber;
   }
 
-  /** Begins an incarnation, which may end at once. */
+  /** Begins the life of a process, which may end at once. */
   void beginLife(SimulatedWorkers newWorkers) {
     lifeNumber++;
     workers = newWorkers;

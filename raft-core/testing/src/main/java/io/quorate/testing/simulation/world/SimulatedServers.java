@@ -196,7 +196,10 @@ public final class SimulatedServers<C, R, S extends StateMachine<C, R>> {
     return ids;
   }
 
-  /** Returns the running leader of the first group with the highest term, or null. */
+  /**
+   * Returns the running leader of the first group with the highest term, or null. The result is
+   * also null while that leader is a witness.
+   */
   public @Nullable Incarnation<C, R, S> leader() {
     return groups.get(0).leader();
   }
