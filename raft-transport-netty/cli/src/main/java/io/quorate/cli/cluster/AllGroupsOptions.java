@@ -50,7 +50,10 @@ public final class AllGroupsOptions {
     parallel = value;
   }
 
-  /** Returns what the servers say about all groups, or null if the command is for one group. */
+  /**
+   * Returns what the servers say about all groups, or null if the command is for one group. For one
+   * group, the call may start the command again, like {@link ClusterCommand#reports}.
+   */
   public @Nullable Overview among(RaftClient<Bytes, Bytes> client) {
     if (!isAsked()) {
       if (!cluster().isGroupNamed()) {
@@ -103,7 +106,7 @@ public final class AllGroupsOptions {
   }
 
   /**
-   * Makes a request in each of these groups, and enters the outcomes into the account.
+   * Makes a request in each of these groups, and adds the outcomes to {@code groupResults}.
    *
    * @param title label of the progress bar
    */

@@ -41,7 +41,7 @@ public final class GroupRunner {
     this.giveUpAfterNanos = giveUpAfter.toNanos();
   }
 
-  /** Runs the task for each group, and enters the outcomes into the account. */
+  /** Runs the task for each group, and adds the outcomes to {@code groupResults}. */
   public void run(
       Collection<GroupId> groups, Task task, GroupResults groupResults, ProgressBar progress)
       throws InterruptedException {

@@ -74,7 +74,7 @@ public final class GroupResults {
   }
 
   /**
-   * Prints the account, and returns the exit code.
+   * Prints the results, and returns the exit code.
    *
    * @param further further keys of the JSON
    * @param doneWords what has happened to the groups that are done

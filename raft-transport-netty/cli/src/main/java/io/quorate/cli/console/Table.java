@@ -23,6 +23,7 @@ public final class Table {
     rows.add(row);
   }
 
+  /** Separates the columns by two spaces, by which {@code StatusCommand} finds the table's end. */
   @Override
   public String toString() {
     int columns = rows.get(0).size();

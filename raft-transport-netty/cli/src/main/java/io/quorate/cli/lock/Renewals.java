@@ -60,7 +60,10 @@ final class Renewals {
     }
   }
 
-  /** Returns why the lock is in doubt, or null. */
+  /**
+   * Returns why the lock is in doubt, or null. {@code docs/operate/lock-service.md} and the help of
+   * {@code --lease} state this half of the lease, and the four fifths of {@link #nanosLeft}.
+   */
   @Nullable
   String doubt() {
     if (isRevoked) {

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
  * {@code sun.misc.Signal}, by reflection because the compiler's warning cannot be suppressed.
  */
 final class Signals implements AutoCloseable {
+  /** {@code docs/operate/lock-service.md} lists these signals. */
   private static final List<String> NAMES = List.of("TERM", "INT", "HUP", "USR1", "USR2", "ALRM");
 
   /** The names of the signals that the program has yet to get. */

@@ -47,7 +47,10 @@ public record CheckedBackups(
         .sum();
   }
 
-  /** Returns a text that differs for other backups. */
+  /**
+   * Returns a text that differs for other backups. An unfinished restore stores it, and continues
+   * only with the same text.
+   */
   public String identity() {
     long hash = 0;
     for (Backup backup : intact.values()) {

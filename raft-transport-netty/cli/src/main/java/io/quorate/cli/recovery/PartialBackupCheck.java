@@ -22,7 +22,10 @@ import org.jspecify.annotations.Nullable;
  * are random too, and a restore draws new ones.
  */
 final class PartialBackupCheck {
-  /** The source of each set that comes from running servers. */
+  /**
+   * The source of each set that comes from running servers. The manifest stores this text, and
+   * {@link BackupSet#begin} refuses to continue a set with another source.
+   */
   static final String ONLINE = "running servers";
 
   private PartialBackupCheck() {}

@@ -22,6 +22,7 @@ public final class PartialBackupCleanup implements AutoCloseable {
     return new PartialBackupCleanup(hook);
   }
 
+  /** Deletes the drafts of this file. The pattern must match the names of {@code BackupWriter}. */
   public static void delete(Path file) {
     Pattern name = Pattern.compile(Pattern.quote(file.getFileName() + ".") + "[0-9]+\\.part");
     try (DirectoryStream<Path> drafts = Files.newDirectoryStream(

@@ -17,7 +17,10 @@ public record Baseline(List<ServerReport> reports, long ageMillis) {
   /** The baseline of a first look, against which nothing is late. */
   public static final Baseline NONE = new Baseline(List.of(), 0);
 
-  /** The default request timeout. No report tells the configured one. */
+  /**
+   * The default request timeout. No report tells the configured one.
+   * {@code docs/operate/command-line.md} states this time.
+   */
   private static final long TIMEOUT_MILLIS = 10_000;
 
   /** How an index has moved towards the entries that waited. */

@@ -115,6 +115,10 @@ public record ClusterStatus(
     return map;
   }
 
+  /**
+   * Begins with the table. {@code StatusCommand} inserts its lines before the first line without
+   * two spaces in a row, and finds the line "No problems." by its exact text.
+   */
   @Override
   public String toString() {
     Table table = new Table("SERVER", "ROLE", "TERM", "LAST", "APPLIED", "LAG");

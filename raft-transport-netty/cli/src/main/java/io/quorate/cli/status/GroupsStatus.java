@@ -162,6 +162,10 @@ public final class GroupsStatus {
         : Map.of(first, List.copyOf(problem.keySet()));
   }
 
+  /**
+   * Begins with the table. {@code StatusCommand} inserts its lines before the first line without
+   * two spaces in a row, and finds the line "No problems." by its exact text.
+   */
   @Override
   public String toString() {
     Table table = new Table("SERVER", "ADDRESS", "ANSWERS", "GROUPS", "LEADS", "PROBLEMS");

@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The overviews of the last seconds, which give each group its {@link Baseline}. */
 public final class ReportHistory {
-  /** Time for which work may wait without progress. It outlasts a usual pause of a JVM. */
+  /**
+   * Time for which work may wait without progress. It outlasts a usual pause of a JVM.
+   * {@code docs/operate/command-line.md} states this time.
+   */
   static final long TIMEOUT_MILLIS = 3_000;
 
   private record Look(Overview overview, long endedAt) {}

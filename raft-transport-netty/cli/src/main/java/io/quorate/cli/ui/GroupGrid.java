@@ -21,7 +21,10 @@ final class GroupGrid {
 
   private GroupGrid() {}
 
-  /** Returns a row for each server, after one for the groups without a leader if there are any. */
+  /**
+   * Returns a row for each server, after one for the groups without a leader if there are any. That
+   * row has the empty text as its leader, which the page shows as "No leader".
+   */
   static List<Object> of(ClusterSample sample) {
     Collection<GroupView> groups = sample.groups().values();
     Set<GroupId> shown = groups.size() <= MAX_CELLS

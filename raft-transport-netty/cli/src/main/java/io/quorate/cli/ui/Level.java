@@ -34,6 +34,7 @@ enum Level {
     return compareTo(INFO) < 0;
   }
 
+  /** The scripts and the style sheet of the page use these names. */
   @Override
   public String toString() {
     return name().toLowerCase(Locale.ROOT);
