@@ -55,7 +55,11 @@ final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
 
   private final Set<String> seen = ConcurrentHashMap.newKeySet();
 
-  /** The names "bean.method" of scheduled methods, by the name of their tasks. */
+  /**
+   * The names "bean.method" of scheduled methods, by the name of their tasks.
+   * {@link LeaderSchedules} stores its records under these names. An empty name stands for a bean
+   * that is no singleton, and turns the records off for all jobs with that name of a task.
+   */
   private final Map<String, List<String>> jobs = new ConcurrentHashMap<>();
 
   private final Set<Method> used = ConcurrentHashMap.newKeySet();
@@ -76,6 +80,7 @@ final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
     setOrder(Ordered.LOWEST_PRECEDENCE - 1); // @Scheduled must find the proxy.
   }
 
+  /** Returns whether this process leads. In a client, the first call may join the election. */
   boolean leads() {
     return leadership.get().getAsBoolean();
   }

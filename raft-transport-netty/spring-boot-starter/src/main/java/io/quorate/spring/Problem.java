@@ -77,6 +77,10 @@ enum Problem {
     return hadNoEffect ? Optional.of(UNAVAILABLE) : Optional.empty();
   }
 
+  /**
+   * The names of the constants become these types, which clients compare.
+   * {@code docs/use/spring-boot.md} lists them with their statuses.
+   */
   String type() {
     return "urn:quorate:" + name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
