@@ -54,7 +54,10 @@ final class LogStates {
     return durable.get(group);
   }
 
-  /** Returns the index of a group's durable base, the last entry before its log. */
+  /**
+   * Returns the index of a group's durable base, the last entry before its log. A group without a
+   * log has 0, so a waiting purge of a removed group deletes nothing.
+   */
   long baseIndex(GroupId group) {
     RecoveredLog log = durable.get(group);
     return log == null ? 0 : baseIndex(log);
