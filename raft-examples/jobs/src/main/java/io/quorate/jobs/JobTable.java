@@ -8,7 +8,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The jobs, with an index of the ready ones and an index of the deadlines. */
+/**
+ * The jobs, with an index of the ready ones and an index of the deadlines. Snapshots store its
+ * fields as JSON, so their names are a stored format.
+ */
 final class JobTable {
   private TreeMap<Long, Job> jobs = new TreeMap<>();
   private TreeSet<Place> ready = new TreeSet<>();

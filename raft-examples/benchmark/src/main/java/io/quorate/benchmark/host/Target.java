@@ -5,7 +5,10 @@ import java.util.concurrent.CompletableFuture;
 
 /** A server or a client, which takes requests. It ends with its process. */
 interface Target {
-  /** Returns whether the server has the role that the scenario gives it. */
+  /**
+   * Returns whether the server has the role that the scenario gives it. The call may change the
+   * server to get there, for example by a transfer of the leadership.
+   */
   default boolean isReady() {
     return true;
   }
