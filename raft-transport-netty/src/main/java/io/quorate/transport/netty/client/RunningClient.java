@@ -50,9 +50,14 @@ import org.jspecify.annotations.Nullable;
  * session and connections. A client without a backlog never opens these.
  */
 public final class RunningClient {
+  /** {@code RaftClient.Builder.retries} and {@code docs/use/clients.md} state this time. */
   private static final Duration ATTEMPT = Duration.ofSeconds(3);
 
-  /** Half of the requests that a server reads from one connection, so that others still pass. */
+  /**
+   * Half of the requests that a server reads from one connection, so that others still pass.
+   * {@code RaftClient.watch} and {@code docs/use/watches.md} state this limit, and that page also
+   * states the next one.
+   */
   private static final int MAX_WATCHES = 2048;
 
   /** Further watches for a client of the structures, whose registrations watch their entries. */
@@ -360,7 +365,10 @@ public final class RunningClient {
         .thenComposeAsync(any -> RelayRound.start(servers, direct, only), network.loop());
   }
 
-  /** Returns a source of repeated overviews. Each of its requests gets one attempt. */
+  /**
+   * Returns a source of repeated overviews. Each of its requests gets one attempt. From this call
+   * on, the client keeps its unused connections, because the {@link ConnectionKeeper} stops.
+   */
   public LiveOverview liveOverview(@Nullable GroupId only) {
     keeper.stop();
     OverviewServers servers = overviewServers(ClientCall.deadlineAfter(ATTEMPT));

@@ -56,7 +56,11 @@ import io.quorate.transport.netty.proto.SnapshotChunkResponseContent;
 import io.quorate.transport.netty.proto.TimeoutNowContent;
 import io.quorate.transport.netty.proto.VoteResponseContent;
 
-/** Creates the header of a message: first the common fields, and then those of its type. */
+/**
+ * Creates the header of a message: first the common fields, and then those of its type. Small
+ * appends and acknowledgements usually travel as {@link MergedMessages} instead. So a new field of
+ * these is lost unless {@link MergedMessages#sizeOf} returns 0 for a message that uses it.
+ */
 public record HeaderWriter(MessageHeader.Builder header)
     implements Message.Handler<MessageHeader.Builder> {
 

@@ -19,6 +19,10 @@ import java.util.List;
  * the channel's water marks do not count. Confined to the event loop.
  */
 final class FrameWriter {
+  /**
+   * Also limits a frame of {@link MergedMessages}, which a receiver drops if it exceeds
+   * {@code Batch.MAX_BYTES}.
+   */
   static final int MAX_SHARED_BYTES = 16 << 10;
 
   private record Collected(FrameType type, MessageLite header, Payload payload) {}

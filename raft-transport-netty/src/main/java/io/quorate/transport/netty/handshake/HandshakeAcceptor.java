@@ -126,6 +126,8 @@ public final class HandshakeAcceptor extends HandshakeHandler {
     remote = node == null ? remote : node + " (" + connection().remoteHost() + ")";
     NodeAddress address = addressOf(hello);
     Handshake.check(hello, local);
+    // This check must precede viewFor, because a CertificateTrial takes the refusal of its group as
+    // proof that its certificate is accepted.
     if (Handshake.isOfNodes(hello.getLane())) {
       PeerCertificate.checkNode(connection(), hello.getNodeId());
     } else {

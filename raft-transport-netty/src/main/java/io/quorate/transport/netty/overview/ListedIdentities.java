@@ -54,6 +54,7 @@ public final class ListedIdentities {
    * @param listed identity of each group in the page, which is empty if the server has none yet
    */
   public synchronized @Nullable String onPage(NodeAddress address, Map<GroupId, String> listed) {
+    // An empty map stands for a release that names no identities.
     hasEarlierRelease |= listed.isEmpty();
     if (given.contains(address)) {
       listed.forEach((group, identity) -> onGiven(address, group, identity));

@@ -80,6 +80,7 @@ final class IntroducedGroups {
         && connection.hasExtensions()
         && !isWithheld
         && !state.isStopped()) {
+      // An introduction without a disk tells AcceptedGroups that this server lacks the group.
       connection.writeAndFlush(
           FrameType.GROUP,
           view == null

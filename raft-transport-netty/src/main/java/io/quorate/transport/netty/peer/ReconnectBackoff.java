@@ -9,7 +9,11 @@ import org.jspecify.annotations.Nullable;
 final class ReconnectBackoff {
   private static final long FIRST_RETRY_MILLIS = 50;
 
-  /** Longest pause between two attempts, so that a repaired network is soon used. */
+  /**
+   * Longest pause between two attempts, so that a repaired network is soon used. It must stay below
+   * the time for which an empty seed listens for members ({@code SeedCallers}), or that seed may
+   * form a second cluster. {@code NettyTransport} states these pauses.
+   */
   private static final long MAX_RETRY_MILLIS = 200;
 
   /** Longest pause of a link that is connected elsewhere. Its server may have moved for good. */

@@ -23,7 +23,12 @@ import org.jspecify.annotations.Nullable;
  * connections, which are taken neither from the clients nor from the members.
  */
 final class ConnectionLimit {
+  /**
+   * {@code NettyTransportBuilder.maxConnections} and {@code docs/operate/configuration.md} state
+   * this number and the share of the clients.
+   */
   static final int RESERVED_FOR_OPERATORS = 8;
+
   private static final long FINDING_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   private final int max;

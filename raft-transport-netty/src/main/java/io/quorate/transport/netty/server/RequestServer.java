@@ -36,6 +36,11 @@ final class RequestServer extends FrameHandler {
   private static final SafeLogger LOG = SafeLogger.of(RequestServer.class);
   private static final LogLimit FAILURES = new LogLimit();
   private static final int MAX_WAITING_BYTES = 16 << 20;
+
+  /**
+   * Must stay well above the watches that {@code RunningClient} allows, because each of them is a
+   * waiting request.
+   */
   private static final int MAX_WAITING_REQUESTS = 4096;
 
   private final Transport.Receiver receiver;

@@ -121,7 +121,8 @@ public final class RunningTransport {
 
   /**
    * Passes on calls until the transport is closed. An exception of the receiver must not leave a
-   * link without its next attempt.
+   * link without its next attempt. A new default method of {@link Receiver} must be passed on here
+   * too, or the receiver never gets its calls.
    */
   private final class OpenReceiver implements Receiver {
     private final Receiver receiver;

@@ -32,7 +32,10 @@ final class CertificateExpiry {
       return Chains.end(certificate);
     }
 
-    /** The warning must begin after the usual renewal, which leaves a third or a sixth. */
+    /**
+     * The warning must begin after the usual renewal, which leaves a third or a sixth.
+     * {@code docs/operate/security.md} states these times.
+     */
     boolean isDue(Instant now) {
       Duration wanted = Collections.max(List.of(validity.dividedBy(10), WEEK));
       Duration warning = Collections.min(List.of(wanted, validity.dividedBy(4), LONGEST_WARNING));
