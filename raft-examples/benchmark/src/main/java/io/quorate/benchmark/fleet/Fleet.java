@@ -153,7 +153,7 @@ final class Fleet implements AutoCloseable {
     return child;
   }
 
-  private static void await(BooleanSupplier condition, Supplier<String> problem)
+  static void await(BooleanSupplier condition, Supplier<String> problem)
       throws InterruptedException {
     long end = System.nanoTime() + TIMEOUT.toNanos();
     while (!condition.getAsBoolean()) {

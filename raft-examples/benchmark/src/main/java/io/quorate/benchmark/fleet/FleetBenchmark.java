@@ -23,13 +23,17 @@ import java.util.function.Consumer;
  *
  * <p>The system properties {@code instances}, {@code lease} and {@code outage} change the defaults
  * of 700, 15 s and 20 s. The property {@code stages} replaces {@code calm,quorum,restart}. It also
- * takes a number, to which the fleet grows, and {@code idle}, which counts packets with {@code ss}
- * for four leases. For Quorate with mutual TLS, {@code tls} names a directory with the
- * certificates' folders {@code n0}, {@code n1}, {@code n2} and {@code client}. To count or delay
- * syncs, see {@code src/main/c/syncs.c}.
+ * takes a number, to which the fleet grows, {@code settle}, which waits until each instance is back
+ * at one connection, and {@code idle}, which counts packets with {@code ss} for four leases. For
+ * Quorate with mutual TLS, {@code tls} names a directory with the certificates' folders {@code n0},
+ * {@code n1}, {@code n2} and {@code client}. To count or delay syncs, see
+ * {@code src/main/c/syncs.c}.
  */
 public final class FleetBenchmark {
-  record Plan(int instances, Duration lease, Duration outage) {}
+  /** Connections of the servers to each other, of the observer, and of instances added later. */
+  static final int OTHER_CONNECTIONS = 20;
+
+  record Plan(int instances, Duration lease, Duration outage, List<String> stages) {}
 
   /**
    * The result of one stage.
@@ -66,7 +70,8 @@ public final class FleetBenchmark {
     Plan plan = new Plan(
         Integer.getInteger("instances", 700),
         Duration.ofSeconds(Long.getLong("lease", 15)),
-        Duration.ofSeconds(Long.getLong("outage", 20)));
+        Duration.ofSeconds(Long.getLong("outage", 20)),
+        List.of(System.getProperty("stages", "calm,quorum,restart").split(",", -1)));
     Path parent = Path.of("/var/tmp");
     System.out.println(plan + " on " + Machine.describe(parent));
     System.out.println(
@@ -90,7 +95,7 @@ public final class FleetBenchmark {
       FleetBenchmark benchmark = new FleetBenchmark(fleet, connections, plan);
       fleet.startServers(0, 1, 2);
       results.accept(benchmark.measure("start", () -> fleet.startInstances(plan.instances)));
-      for (String stage : System.getProperty("stages", "calm,quorum,restart").split(",", -1)) {
+      for (String stage : plan.stages) {
         results.accept(benchmark.runStage(stage));
       }
     }
@@ -99,6 +104,7 @@ public final class FleetBenchmark {
   private Row runStage(String stage) throws IOException, InterruptedException {
     return switch (stage) {
       case "idle" -> idle();
+      case "settle" -> measure("settling", this::awaitFewConnections);
       case "calm" -> measure("no fault", () -> {});
       case "quorum" -> measure("quorum loss", this::loseQuorum);
       case "restart" -> measure("rolling restart", this::restartInTurn);
@@ -118,6 +124,14 @@ public final class FleetBenchmark {
         fleet.takeRemovals(),
         after.serverCpu().minus(before.serverCpu()),
         Duration.ZERO);
+  }
+
+  /** After faults that follow each other, a client keeps its connections for up to a minute. */
+  private void awaitFewConnections() throws InterruptedException {
+    Fleet.await(
+        () -> connections.count().stream().mapToLong(Long::longValue).sum()
+            <= plan.instances + OTHER_CONNECTIONS,
+        () -> "the servers have " + connections.count() + " connections");
   }
 
   private void loseQuorum() throws IOException, InterruptedException {

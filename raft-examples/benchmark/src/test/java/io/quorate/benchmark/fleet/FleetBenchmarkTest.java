@@ -19,19 +19,20 @@ class FleetBenchmarkTest {
   @Test
   void aFleetKeepsItsEntriesAndFewConnections(@TempDir Path data) throws Exception {
     List<FleetBenchmark.Row> rows = new ArrayList<>();
-    var plan = new FleetBenchmark.Plan(INSTANCES, Duration.ofSeconds(15), Duration.ofSeconds(20));
+    var plan = new FleetBenchmark.Plan(
+        INSTANCES,
+        Duration.ofSeconds(15),
+        Duration.ofSeconds(20),
+        List.of("calm", "quorum", "restart", "settle"));
 
+    // The last stage throws unless the fleet gives up the connections that the faults have opened.
     FleetBenchmark.run("Quorate", plan, data, rows::add);
 
-    // The other servers, the observer and the new instances have connections too.
     assertThat(rows)
-        .hasSize(4)
-        .allSatisfy(row -> assertThat(row.peak()).isBetween(INSTANCES / 3L, INSTANCES + 20L));
+        .hasSize(5)
+        .allSatisfy(row -> assertThat(row.peak())
+            .isBetween(INSTANCES / 3L, (long) INSTANCES + FleetBenchmark.OTHER_CONNECTIONS));
     assertThat(rows).allMatch(row -> row.removals() == 0);
-    // A pause of the machine is a further fault, which may come just before one of the counts.
-    assertThat(rows.subList(2, 4))
-        .anyMatch(
-            row -> row.connections().stream().mapToLong(Long::longValue).sum() <= INSTANCES + 20);
     assertThat(data).isEmptyDirectory();
   }
 }
