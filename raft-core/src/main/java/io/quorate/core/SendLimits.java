@@ -22,8 +22,8 @@ import io.quorate.core.progress.Progress;
  */
 record SendLimits(NodeState state, FullDisks fullDisks, Thrift thrift) {
   /**
-   * Returns whether the follower gets its messages in this flush. Also notes the answer in the
-   * follower, because {@link #deadline} must include the release of held entries.
+   * Returns whether the follower gets its messages in this flush. Also notes in the follower
+   * whether its entries are held, because {@link #deadline} must include their release.
    */
   boolean maySendNow(Leader leader, Progress follower) {
     follower.setHeld(thrift.holdsBack(leader, follower));

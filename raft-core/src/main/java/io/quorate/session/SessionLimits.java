@@ -28,7 +28,7 @@ public record SessionLimits(boolean ofServer, int sessions, int sessionBytes) {
 
   /**
    * The limits for remote clients: 1024 sessions of 64 KiB. {@code docs/use/clients.md} states the
-   * number, and the Javadoc of {@code RaftNode.Builder} the 32 KiB for responses.
+   * number of sessions, and {@code RaftNode.Builder.clients} the 32 KiB for responses.
    */
   public static final SessionLimits CLIENTS = new SessionLimits(false, 1024, 64 << 10);
 

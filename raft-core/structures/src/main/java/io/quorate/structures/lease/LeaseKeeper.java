@@ -148,8 +148,8 @@ public final class LeaseKeeper {
 
   /**
    * Reads the clock itself, because a process that was paused can run before its timer does. If the
-   * lease is too old, this call ends it as lost and tells its holder. The timer relies on that to
-   * notice a loss.
+   * lease is too old, this call ends it as lost and tells its holder, unless it is the lease of a
+   * registration. The timer relies on this call to notice a loss.
    */
   public boolean isHeld(Lease lease) {
     synchronized (this) {

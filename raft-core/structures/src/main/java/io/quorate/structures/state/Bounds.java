@@ -10,7 +10,7 @@ import java.util.List;
 /**
  * The limits that no setting changes. Each check throws an {@link IllegalArgumentException}. The
  * public Javadoc and {@code docs/use/maps.md} state most of these limits. Commands are also checked
- * when they are decoded, so a lower limit would make existing logs unreadable.
+ * when they are decoded, so a stricter limit can make existing logs unreadable.
  */
 public final class Bounds {
   public static final int MAX_VALUE_BYTES = 1 << 20;

@@ -91,7 +91,7 @@ public final class Host implements AutoCloseable {
     return ((BackupClient) target).backup(Path.of(file));
   }
 
-  /** Returns the state. The call may change the server; see {@link Target#isReady}. */
+  /** The call may change the server; see {@link Target#isReady}. */
   public State state() {
     if (!target.isReady()) {
       return State.NOT_READY;

@@ -153,8 +153,8 @@ public abstract class ClusterCommand implements Callable<Integer> {
   /**
    * Returns the reports about the chosen group. A client waits for a group that may still start, so
    * this method looks for a mistyped one if the reports take long. If {@link #onlyGroup} allows
-   * another group, it throws {@link OnlyGroup.Found} to start the command again, so call it before
-   * any change.
+   * another group, this method may throw {@link OnlyGroup.Found} to start the command again, so
+   * call it before any change.
    */
   public final List<ServerReport> reports(RaftClient<Bytes, Bytes> client) {
     CompletableFuture<List<ServerReport>> reports = client.reports();

@@ -163,8 +163,8 @@ public final class GroupsStatus {
   }
 
   /**
-   * Begins with the table. {@code StatusCommand} inserts its lines before the first line without
-   * two spaces in a row, and finds the line "No problems." by its exact text.
+   * Begins with the table. {@code StatusCommand} takes the first line without two spaces in a row
+   * for the end of the table, and finds the line "No problems." by its exact text.
    */
   @Override
   public String toString() {

@@ -58,8 +58,9 @@ import io.quorate.transport.netty.proto.VoteResponseContent;
 
 /**
  * Creates the header of a message: first the common fields, and then those of its type. Small
- * appends and acknowledgements usually travel as {@link MergedMessages} instead. So a new field of
- * these is lost unless {@link MergedMessages#sizeOf} returns 0 for a message that uses it.
+ * appends and acknowledgements usually travel as {@link MergedMessages} instead. So that class must
+ * encode a new field of these messages too, or {@link MergedMessages#sizeOf} must return 0 for a
+ * message that uses the field.
  */
 public record HeaderWriter(MessageHeader.Builder header)
     implements Message.Handler<MessageHeader.Builder> {

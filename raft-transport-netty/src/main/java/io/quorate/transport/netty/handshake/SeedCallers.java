@@ -70,7 +70,7 @@ public final class SeedCallers {
 
   /**
    * A member calls at least every 200 ms, see {@code ReconnectBackoff}.
-   * {@code docs/operate/deployment.md} states this minimum.
+   * {@code docs/operate/deployment.md} states the 300 ms.
    */
   private static final Duration MIN_LISTEN_TIME = Duration.ofMillis(300);
 

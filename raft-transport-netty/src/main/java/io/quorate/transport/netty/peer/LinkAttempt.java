@@ -91,7 +91,7 @@ final class LinkAttempt implements Dialer.Attempt, CallingEnd {
     acceptedAt = System.nanoTime();
     boolean isLoopback =
         end instanceof InetSocketAddress own && own.getAddress().isLoopbackAddress();
-    // SeedCallers takes an empty called address for that of the seed, and so does not wait.
+    // SeedCallers treats an empty called address as the seed's own address.
     return caller.hello(end).toBuilder()
         .setCalledAddress(isLoopback ? "" : address.toString())
         .setIsConnectedElsewhere(link.reachesServerBeside(address))
