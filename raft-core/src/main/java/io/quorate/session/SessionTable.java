@@ -271,8 +271,8 @@ public final class SessionTable {
   }
 
   /**
-   * Returns whether the last command belongs to a remote client. The answer is valid only after
-   * {@link #decide} has allowed a command of a session.
+   * Returns whether the last command belongs to a remote client. The answer is valid only if the
+   * last call of {@link #decide} has allowed a command of a session.
    */
   public boolean isOfClient() {
     return latest != null && !latest.limits().ofServer();

@@ -32,7 +32,7 @@ public final class WaitOffers {
   /**
    * Returns whether this server would lead for a challenger. It would not if the challenger lacks
    * older entries and so seems to be the degraded one, or if it has handed over for it in vain. A
-   * call also samples the commit index with which the next challenges are compared.
+   * call may also sample the commit index with which the next challenges are compared.
    */
   public boolean wouldLeadFor(WaitMessage challenge, long commitIndex, long now) {
     if (now - recentCommitAt >= limits.slow()) {

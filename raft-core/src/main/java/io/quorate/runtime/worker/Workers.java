@@ -34,9 +34,9 @@ public interface Workers {
    * Creates a worker. Until it is started, it only queues tasks. So all queues can exist before the
    * parts that post tasks to them.
    *
-   * @param name selects the threads, which all workers of that name share. The pool sizes in
-   *     {@code RaftServer}, the stack size in {@link ThreadWorkers} and the faults of the
-   *     simulation refer to these names.
+   * @param name the kind of worker. In {@link ThreadWorkers}, it selects the pool of threads and
+   *     their stack size. The pool sizes in {@code RaftServer} and the faults of the simulation
+   *     also refer to these names.
    */
   <T> Worker<T> worker(String name);
 

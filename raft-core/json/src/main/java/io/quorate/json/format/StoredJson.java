@@ -107,7 +107,7 @@ public final class StoredJson<T> {
     return writer;
   }
 
-  /** Returns a new writer without the {@link TransientContentCheck}, so it omits such content. */
+  /** Returns a new writer that omits the content that {@link TransientContentCheck} refuses. */
   ObjectWriter lossyWriter() {
     return Mappers.builder(frontend).build().writerFor(root);
   }

@@ -44,7 +44,7 @@ final class RemovalWatcher {
 
   /**
    * Leaves the {@link Poller}, a read and a write the rest of a second. {@code Registration}
-   * promises to write a removed entry again within that second.
+   * promises to write a removed entry again within that second while it is connected.
    */
   private static final long MAX_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 

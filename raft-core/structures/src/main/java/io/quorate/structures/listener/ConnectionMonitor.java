@@ -92,7 +92,7 @@ public final class ConnectionMonitor {
 
   /**
    * Returns the delay of the next tick, and sets {@link #isTicking} and {@link #nextTickAt}.
-   * {@link Ticker#repeat} calls it before each {@link #tick}, which reads that time.
+   * {@link Ticker#repeat} calls it before each {@link #tick}, which reads {@code nextTickAt}.
    */
   private synchronized long nextTickNanos() {
     // A stopped node never returns, and the timer's thread must be able to end.

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 /** The group as one of its members reaches it. */
 public final class NodeGroup implements Group {
   /**
-   * The limit of listeners, unless the node has room for more watches. {@code docs/use/maps.md} and
-   * the public Javadoc state this number.
+   * The limit of listeners, unless the node has room for more watches. {@code docs/use/maps.md},
+   * {@code ReplicatedMap} and {@code LeaderElection} state this number.
    */
   public static final int MAX_LISTENERS = 1 << 17;
 

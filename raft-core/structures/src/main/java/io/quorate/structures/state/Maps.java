@@ -32,14 +32,14 @@ final class Maps {
    */
   static final int ENTRY_OVERHEAD = 300;
 
-  /** Snapshots store slots by their numbers, and {@code Versioned} states how many there are. */
+  /** Snapshots store slots by their numbers. {@code Versioned} states this count roughly. */
   private static final int REMOVAL_SLOTS = 1 << 16;
 
   private static final long NEVER = 0;
 
   /**
    * Entries that expire in one step from version 2 on. A step takes far less than its pause. The
-   * replicated state depends on both numbers, and {@code ReplicatedMap} states them.
+   * replicated state depends on this number and the next, and {@code ReplicatedMap} states both.
    */
   static final int EXPIRY_BATCH = 1000;
 

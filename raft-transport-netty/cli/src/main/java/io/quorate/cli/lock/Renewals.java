@@ -62,7 +62,8 @@ final class Renewals {
 
   /**
    * Returns why the lock is in doubt, or null. {@code docs/operate/lock-service.md} and the help of
-   * {@code --lease} state this half of the lease, and the four fifths of {@link #nanosLeft}.
+   * {@code --lease} state that doubt begins after half of the lease, and that {@link #nanosLeft}
+   * ends at four fifths.
    */
   @Nullable
   String doubt() {

@@ -20,7 +20,7 @@ import java.util.List;
  */
 final class FrameWriter {
   /**
-   * Also limits a frame of {@link MergedMessages}, which a receiver drops if it exceeds
+   * Also limits the growth of a frame of {@link MergedMessages}, which is invalid if it exceeds
    * {@code Batch.MAX_BYTES}.
    */
   static final int MAX_SHARED_BYTES = 16 << 10;

@@ -12,7 +12,7 @@ final class ReconnectBackoff {
   /**
    * Longest pause between two attempts, so that a repaired network is soon used. It must stay below
    * the time for which an empty seed listens for members ({@code SeedCallers}), or that seed may
-   * form a second cluster. {@code NettyTransport} states these pauses.
+   * form a second cluster. {@code NettyTransport} states this pause and the first.
    */
   private static final long MAX_RETRY_MILLIS = 200;
 
