@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class KeyTable {
   /**
-   * Largest result that is kept, which {@code docs/use/idempotency-keys.md} states.
+   * Size of the largest result that is kept. {@code docs/use/idempotency-keys.md} states it.
    * {@link KeyTableEntry#readFrom} refuses a larger one in a snapshot.
    */
   static final int MAX_RESULT_BYTES = 64 << 10;

@@ -23,7 +23,7 @@ import org.sqlite.SQLiteConnection;
 final class DeepStack implements AutoCloseable {
   /**
    * No statement within SQLite's limit of a million bytes has more levels by itself.
-   * {@code docs/use/sqlite.md} states this limit.
+   * {@code docs/use/sqlite.md} states both limits.
    */
   static final long MAX_LEVELS = 1_000_000;
 

@@ -216,7 +216,7 @@ public final class ClusterClock {
   }
 
   /**
-   * Returns the time for the next entry of this leader. Unlike {@link #peek}, this raises
+   * Returns the time for the next entry of this leader. Unlike {@link #peek}, this can raise
    * {@link #entryTime}, which the hard state stores.
    */
   public long next(ClusterConfiguration configuration, long now) {

@@ -10,8 +10,7 @@ public final class RelayMonitor {
 
   /**
    * Returns whether the source has left the learner without committed entries for this long. Once
-   * this is so, it stays so until the learner has caught up. Only the calls of this method start
-   * and reset the measurement.
+   * this is so, it stays so until the learner has caught up.
    */
   public boolean neglects(Progress learner, long commitIndex, long timeoutNanos, long now) {
     if (learner.matchIndex() >= commitIndex) {

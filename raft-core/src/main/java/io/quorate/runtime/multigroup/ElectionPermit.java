@@ -99,7 +99,7 @@ public final class ElectionPermit implements NodeObserver {
   /**
    * Returns whether the core may learn that its deadline has passed. A leader needs no turn, nor
    * does a follower before its election timeout. Any other server would ask for votes. If it asks
-   * again, it lets other groups go first. The call takes the turn or joins the queue for it, so
+   * again, it lets other groups go first. The call may take the turn or join the queue for it, so
    * call it only when the core's deadline has passed.
    */
   public boolean mayPassTime(RaftCore core) {

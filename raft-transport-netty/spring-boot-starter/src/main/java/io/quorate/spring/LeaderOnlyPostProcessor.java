@@ -57,8 +57,9 @@ final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
 
   /**
    * The names "bean.method" of scheduled methods, by the name of their tasks.
-   * {@link LeaderSchedules} stores its records under these names. An empty name stands for a bean
-   * that is no singleton, and turns the records off for all jobs with that name of a task.
+   * {@link LeaderSchedules} derives the keys of its records from them. An empty name stands for a
+   * bean that is no singleton, and turns the records off for all jobs whose tasks share its task's
+   * name.
    */
   private final Map<String, List<String>> jobs = new ConcurrentHashMap<>();
 

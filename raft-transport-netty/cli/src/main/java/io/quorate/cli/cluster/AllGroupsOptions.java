@@ -51,8 +51,9 @@ public final class AllGroupsOptions {
   }
 
   /**
-   * Returns what the servers say about all groups, or null if the command is for one group. For one
-   * group, the call may start the command again, like {@link ClusterCommand#reports}.
+   * Returns what the servers say about all groups, or null if the command is for one group. If no
+   * option chooses the groups, this may start the command again, like
+   * {@link ClusterCommand#reports}, so call it before any change.
    */
   public @Nullable Overview among(RaftClient<Bytes, Bytes> client) {
     if (!isAsked()) {

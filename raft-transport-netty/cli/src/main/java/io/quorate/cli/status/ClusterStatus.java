@@ -116,8 +116,8 @@ public record ClusterStatus(
   }
 
   /**
-   * Begins with the table. {@code StatusCommand} inserts its lines before the first line without
-   * two spaces in a row, and finds the line "No problems." by its exact text.
+   * Begins with the table. {@code StatusCommand} takes the first line without two spaces in a row
+   * as the first one after the table, and finds the line "No problems." by its exact text.
    */
   @Override
   public String toString() {

@@ -34,7 +34,7 @@ final class CertificateExpiry {
 
     /**
      * The warning must begin after the usual renewal, which leaves a third or a sixth.
-     * {@code docs/operate/security.md} states these times.
+     * {@code docs/operate/security.md} states when the warning begins.
      */
     boolean isDue(Instant now) {
       Duration wanted = Collections.max(List.of(validity.dividedBy(10), WEEK));
