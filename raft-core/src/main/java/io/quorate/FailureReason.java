@@ -4,9 +4,8 @@ package io.quorate;
 import io.quorate.model.Internal;
 
 /**
- * The reason for a refusal, where Quorate's own code must tell it from others of the same type.
- * Add each new constant to the end of {@code ReasonField.CODES}, or clients read it as
- * {@link #OTHER}.
+ * The reason for a refusal, where Quorate's own code must tell it from others of the same type. Add
+ * each new constant to the end of {@code ReasonField.CODES}, or clients read it as {@link #OTHER}.
  *
  * @hidden
  */

@@ -30,6 +30,7 @@ final class ReadRounds {
 
   /** {@code docs/operate/configuration.md} states this limit. */
   private static final int MAX_WAITING = 1 << 16;
+
   private static final int MAX_UNDER_WAY = 2;
 
   /**

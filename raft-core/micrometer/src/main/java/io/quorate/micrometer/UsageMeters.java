@@ -20,6 +20,7 @@ final class UsageMeters {
    */
   private static final List<String> SETTINGS =
       List.of("maxLockRequests", "maxWaiters", "maxCounters", "maxMapEntries", "maxMapBytes");
+
   private static final RaftUsage.Limit NONE = new RaftUsage.Limit(0, 0);
 
   final List<Meter> meters = new ArrayList<>();

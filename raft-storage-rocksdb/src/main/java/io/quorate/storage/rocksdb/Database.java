@@ -36,6 +36,7 @@ import org.rocksdb.WriteOptions;
 final class Database implements AutoCloseable {
   /** {@link RocksDbOptions} and {@code docs/operate/configuration.md} state this number. */
   private static final int MEMTABLES = 4;
+
   private static final int RECYCLED_WAL_FILES = 8;
 
   /**

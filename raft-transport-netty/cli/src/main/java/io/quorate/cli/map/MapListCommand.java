@@ -25,6 +25,7 @@ import picocli.CommandLine.Parameters;
 final class MapListCommand extends MapSubcommand {
   /** {@code docs/operate/command-line.md} states this size. */
   private static final int MAX_PAGE_BYTES = 4 << 20;
+
   private static final int MAX_SHOWN_BYTES = 200;
   private static final int READS_IN_FLIGHT = 8;
 
