@@ -47,6 +47,7 @@ final class SnapshotRules {
       // The log already contains everything in the snapshot, and perhaps later entries that this
       // server has acknowledged. So no entry may be removed (S2).
       state.commitTo(last.index());
+      // Only a newer one is sure to be on disk: the receiver skips the content of any other.
       if (isNewer(snapshot)) {
         state.outbox.add(new Effect.KeepSnapshot(snapshot));
       }

@@ -6,12 +6,13 @@ import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
 
 /**
- * The state of a server that forms a cluster together with the other seeds. A server that belongs
- * to a cluster already sends this message only as an answer.
+ * The state of a server that forms a cluster together with the other seeds. A server sends it once
+ * more when it has formed the cluster, and afterwards only as an answer. A transport also makes
+ * reports up in the name of a peer.
  *
  * <p>Design: {@code docs/design/membership.md}.
  *
- * @param diskId id of the sender's disk
+ * @param diskId id of the sender's disk, or 0 in a report that the transport has made up
  * @param configuration first configuration of the cluster, if the sender has it on its disk. It has
  *     a cluster number. Otherwise, the seeds that the sender was started with, without a number,
  *     and the latest version of the commands that the sender supports. It is empty if the sender

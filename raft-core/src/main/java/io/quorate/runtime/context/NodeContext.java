@@ -25,7 +25,7 @@ public record NodeContext(
     return core.id();
   }
 
-  /** Returns the name of this node in log messages. */
+  /** Returns the name of this node in log messages and Flight Recorder events. */
   public String name() {
     return group().equals(GroupId.FIRST) ? self.toString() : self + "/" + group();
   }

@@ -102,7 +102,7 @@ final class NodeRegistrar implements BeanDefinitionRegistryPostProcessor {
     return new Machine(name, type.getGeneric(0), type.getGeneric(1));
   }
 
-  @SuppressWarnings("unchecked") // The beans are chosen by their type arguments.
+  @SuppressWarnings("unchecked") // Codecs are chosen by their type arguments; customizers are not.
   private static <C, R> RaftNode<C, R> start(
       ConfigurableListableBeanFactory beans, Machine machine) {
     StarterSettings settings = beans.getBean(StarterSettings.class);

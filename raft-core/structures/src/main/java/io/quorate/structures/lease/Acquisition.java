@@ -175,7 +175,10 @@ public final class Acquisition implements Scope.Activity {
     return timedResult();
   }
 
-  /** Takes an unavailable cluster for a lock that is taken. */
+  /**
+   * Returns the result, which is empty also if the cluster is unavailable. An outage need not show
+   * as a failure here, because a timed wait also ends empty while its request is unanswered.
+   */
   private CompletableFuture<Optional<Lease>> timedResult() {
     return result.exceptionallyCompose(failure -> Failures.isTransient(failure)
         ? CompletableFuture.completedFuture(Optional.empty())

@@ -159,7 +159,7 @@ public final class Cluster {
     return links.stream().mapToLong(TcpProxy::bytes).sum();
   }
 
-  /** Fails unless each link has carried this many bytes since the previous call. */
+  /** Fails unless each link of Quorate has carried this many bytes since the previous call. */
   void requireCarried(long bytes) {
     // A peer may use one connection in both directions.
     if (candidate.library() == Library.QUORATE) {

@@ -74,6 +74,7 @@ public final class RouteFinder {
     uselessSince.keySet().retainAll(servers.all());
     followMoves(address);
     NodeAddress first = servers.all().get(0);
+    // A probe shows only that an address is up, and does not end the avoidance of a server.
     if (!servers.isAvoided(first, now) && (!contacts.isUp(first) || isNewWay(first, address))) {
       visit(first, now);
     }
