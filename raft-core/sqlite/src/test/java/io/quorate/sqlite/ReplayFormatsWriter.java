@@ -54,6 +54,12 @@ class ReplayFormatsWriter {
       PRAGMA user_version = 2
       """;
 
+  private static final String DEFERRED = """
+      PRAGMA foreign_keys = ON
+      PRAGMA defer_foreign_keys = ON
+      INSERT INTO line (item, n) VALUES (-2, 0)
+      """;
+
   @Test
   void write(@TempDir Path home, @TempDir Path live) throws IOException {
     Scripts db = new Scripts(live);
@@ -75,14 +81,17 @@ class ReplayFormatsWriter {
       for (String failing : List.of(
           "SELECT json('x')",
           "COMMIT",
-          "PRAGMA foreign_keys = ON",
-          "PRAGMA defer_foreign_keys = ON",
+          "PRAGMA foreign_keys = OFF",
+          "SAVEPOINT a",
           "DROP TABLE item")) {
         String command = "INSERT INTO copy VALUES ('undone', 0)\n" + failing;
         assertThatThrownBy(() -> node.propose(command).join())
             .hasCauseInstanceOf(CommandFailedException.class);
       }
       ONLY_IN_LOG.lines().forEach(command -> apply(node, command));
+      apply(node, DEFERRED + "INSERT INTO item (a) VALUES (-2)");
+      assertThat(node.propose(DEFERRED.replace("-2", "-3")).join().result())
+          .isEqualTo("SQLITE_CONSTRAINT_FOREIGNKEY");
       Files.write(
           home.resolve("content.txt"),
           node.read(() -> FrozenReplayTest.content(db)).join());

@@ -55,6 +55,7 @@ class AfterUpgradeTest {
           release("preview-5"),
           release("preview-6"),
           release("preview-7"),
+          release("preview-8"),
           Jars.today())) {
         assertThat(Program.run("tool", jars, directory, status)).contains("version 1, so");
       }

@@ -44,6 +44,7 @@ class ApiTest {
   static final Map<String, String> MODULES = new TreeMap<>(Map.ofEntries(
       entry("raft-core", "io.quorate.RaftNode"),
       entry("raft-testing", "io.quorate.testing.TestCluster"),
+      entry("raft-json", "io.quorate.json.TypedService"),
       entry("raft-micrometer", "io.quorate.micrometer.RaftMeters"),
       entry("raft-sqlite", "io.quorate.sqlite.SqliteStateMachine"),
       entry("raft-structures", "io.quorate.structures.Structures"),
@@ -53,8 +54,11 @@ class ApiTest {
       entry("raft-storage-rocksdb", "io.quorate.storage.rocksdb.RocksDbLogStorage")));
 
   /** The first releases of the modules that preview 2 lacks. */
-  private static final Map<String, String> SINCE =
-      Map.of("raft-structures", "preview-3", STARTER, "preview-3", "raft-sqlite", "preview-7");
+  private static final Map<String, String> SINCE = Map.ofEntries(
+      entry("raft-structures", "preview-3"),
+      entry(STARTER, "preview-3"),
+      entry("raft-sqlite", "preview-7"),
+      entry("raft-json", "preview-8"));
 
   static List<Arguments> recent() throws IOException {
     return modulesOf(ReleaseRow.recent());

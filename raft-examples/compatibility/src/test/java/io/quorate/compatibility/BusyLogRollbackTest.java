@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BusyLogRollbackTest {
   @Tag("nightly")
   @ParameterizedTest
-  @ValueSource(strings = {"preview-4", "preview-5", "preview-6"})
+  @ValueSource(strings = {"preview-4", "preview-5", "preview-6", "preview-7"})
   void rollsBackToAnEarlierRelease(String name, @TempDir(cleanup = ON_SUCCESS) Path directory)
       throws Exception {
     rollsBackAndForth(ReleaseRow.named(name), directory);

@@ -69,24 +69,13 @@ class MixedBankTest {
 
     cluster.transfer("n3", "n3");
     cluster.stop("n2");
-    compactBeyondStoppedServer(cluster, "n1", "n3");
+    cluster.compactBeyondStoppedServer("n1", "n3");
     cluster.start("n2", next);
     compareBooks(cluster);
 
     cluster.stop("n3");
     cluster.start("n3", next);
     compareBooks(cluster);
-  }
-
-  private static void compactBeyondStoppedServer(MixedCluster cluster, String... servers)
-      throws Exception {
-    cluster.awaitProgress();
-    for (String server : servers) {
-      long index = Long.parseLong(cluster.ask(server, "snapshot", 0));
-      cluster.await(
-          server + " has compacted its log",
-          () -> Long.parseLong(cluster.ask(server, "first", 0)) > index);
-    }
   }
 
   /** Checks that each server has all acknowledged transfers, and all that the last one had. */

@@ -136,6 +136,16 @@ final class MixedCluster implements AutoCloseable {
     }
   }
 
+  /** Lets these servers drop the entries that a stopped one needs, so that it gets a snapshot. */
+  void compactBeyondStoppedServer(String... servers) throws Exception {
+    awaitProgress();
+    for (String server : servers) {
+      long index = Long.parseLong(ask(server, "snapshot", 0));
+      await(
+          server + " has compacted its log", () -> Long.parseLong(ask(server, "first", 0)) > index);
+    }
+  }
+
   private String result(String name, String operation, String answer) {
     if (!answer.startsWith("ok ")) {
       throw new AssertionError(operation + " on " + member(name).program() + ": " + answer);

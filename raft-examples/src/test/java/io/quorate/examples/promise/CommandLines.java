@@ -20,10 +20,13 @@ public final class CommandLines {
 
   /** Returns the facts about a class with the annotations of picocli, and about its subcommands. */
   public static Set<String> of(String program, Class<?> command) {
+    return of(program, new CommandLine(command));
+  }
+
+  static Set<String> of(String program, CommandLine line) {
     Set<String> facts = new TreeSet<>();
     // Without interpolation, a default names its environment variable instead of the value.
-    CommandLine line = new CommandLine(command).setInterpolateVariables(false);
-    describe(program, line.getCommandSpec(), facts);
+    describe(program, line.setInterpolateVariables(false).getCommandSpec(), facts);
     return facts;
   }
 

@@ -72,8 +72,9 @@ class NamesTest {
   @DisplayName("quorate keeps its environment variables, also those without an option")
   void keepsTheEnvironment() throws IOException {
     String module = "raft-transport-netty/cli";
+    String script = Files.readString(Frozen.REPOSITORY.resolve(module + "/src/main/sh/quorate"));
     new Promise(module, "environment.txt")
-        .check(find("(?:getenv\\(\\s*\"|\\$\\{env:)(QUORATE_\\w+)", code(module)));
+        .check(find("(?:\"|\\$\\{(?:env:)?)(QUORATE_\\w*[A-Z])\\b", code(module) + script));
   }
 
   private static Set<String> find(String regex, String code) {

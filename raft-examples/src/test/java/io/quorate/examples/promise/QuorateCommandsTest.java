@@ -10,6 +10,9 @@ import io.quorate.RaftNode;
 import io.quorate.RaftServer;
 import io.quorate.StateMachine;
 import io.quorate.cli.Quorate;
+import io.quorate.cli.lock.LockRunCommand;
+import io.quorate.cli.map.MapCommand;
+import io.quorate.cli.server.ServerCommand;
 import io.quorate.fixtures.Await;
 import io.quorate.fixtures.ChildProcess;
 import io.quorate.fixtures.Jvm;
@@ -41,6 +44,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import picocli.CommandLine;
 
 /** The promise of the program {@code quorate}. */
 @Isolated("replaces the standard streams")
@@ -81,8 +85,13 @@ class QuorateCommandsTest {
   @Test
   @DisplayName("quorate keeps its commands, options, arguments and environment variables")
   void keepsTheCommandLine() throws IOException {
-    new Promise(MODULE, "command-line.txt")
-        .checkCommandLine(CommandLines.of("quorate", Quorate.class));
+    // The program adds these commands at its start, because they need the structures.
+    CommandLine all = new CommandLine(Quorate.class)
+        .addSubcommand(MapCommand.class)
+        .addSubcommand(ServerCommand.class);
+    all.getSubcommands().get("lock").addSubcommand(LockRunCommand.class);
+
+    new Promise(MODULE, "command-line.txt").checkCommandLine(CommandLines.of("quorate", all));
   }
 
   @Test
@@ -263,6 +272,7 @@ class QuorateCommandsTest {
       structures.map("settings").set("b", "2");
       note("map get", run("map get settings a" + target));
       note("map list", run("map list settings --limit 1" + target));
+      note("map list, no map", run("map list" + target));
       note("map remove", run("map remove settings a" + target));
       note("map get, absent", run("map get settings a" + target));
 
