@@ -471,9 +471,9 @@ public interface RaftNode<C, R> extends AutoCloseable {
    * {@link RaftServer}.
    *
    * <p>The node waits up to an election timeout until the commands that were proposed on it are
-   * committed, and 100 ms for their results. An idle state machine gets up to two seconds for a
-   * last {@link StateMachine#digest}. A {@link DurableStateMachine} with idempotency keys ends its
-   * batch and is synced for a last snapshot, which keeps their results.
+   * committed, and 100 ms for their results. An idle or typed state machine gets up to two seconds
+   * for a last {@link StateMachine#digest}. A {@link DurableStateMachine} with idempotency keys
+   * ends its batch and is synced for a last snapshot, which keeps their results.
    *
    * <p>Then the node begins no further call of the state machine, because the log keeps the rest.
    * It waits for the present call, and until all captures are closed. So you can close the database

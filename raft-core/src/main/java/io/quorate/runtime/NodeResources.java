@@ -164,9 +164,9 @@ final class NodeResources {
     beginClose();
   }
 
-  /** Returns whether the node is idle, and has been asked for its last digest. */
+  /** Returns whether the node has been asked for its last digest, and gets the time for it. */
   private boolean requestLastDigest() {
-    return parts.apply.requestLastDigest() && parts.memory.pendingBytes() == 0;
+    return parts.apply.requestLastDigest(parts.memory.pendingBytes() > 0);
   }
 
   /** Returns whether the caller is the first one that closes this node. */

@@ -34,8 +34,8 @@ final class DeclaredCalls<T> {
   private static final int MAX_PREFIX_BYTES = 12;
 
   final Class<?> root;
+  final StoredJson<T> json;
   private final Class<?> kind;
-  private final StoredJson<T> json;
   private final Map<Class<?>, Replies> replies = new HashMap<>();
 
   /** The highest mark of the records, without their results. */
@@ -123,6 +123,9 @@ final class DeclaredCalls<T> {
   }
 
   private static Bytes withoutPrefix(Bytes bytes, int supported) {
+    if (bytes.isEmpty() || bytes.asByteBuffer().get() != 'v') {
+      return bytes;
+    }
     Matcher prefix =
         PREFIX.matcher(bytes.until(Math.min(bytes.size(), MAX_PREFIX_BYTES)).toUtf8());
     if (!prefix.lookingAt()) {

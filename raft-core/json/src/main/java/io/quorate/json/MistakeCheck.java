@@ -2,8 +2,10 @@
 package io.quorate.json;
 
 import io.quorate.StateMachine;
+import io.quorate.json.format.FormatLog;
 import io.quorate.json.format.StoredJson;
 import io.quorate.json.format.VersionMarks;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +26,9 @@ final class MistakeCheck<S> {
   private @Nullable Consumer<String> mistakes;
   private long budgetBytes = FIRST_BUDGET_BYTES;
 
+  /** The mistake of a setup, which runs before the test tools know the state machine. */
+  private @Nullable String ofSetup;
+
   MistakeCheck(StoredJson<S> json, int supported) {
     this.json = json;
     this.supported = supported;
@@ -31,6 +36,19 @@ final class MistakeCheck<S> {
 
   void reportTo(Consumer<String> mistakes) {
     this.mistakes = mistakes;
+    Optional.ofNullable(ofSetup).ifPresent(mistakes);
+  }
+
+  /** Runs the setup of a new state, and checks it on every server. */
+  void setUp(S state, Consumer<S> setup) {
+    long before = digestOf(state);
+    setup.accept(state);
+    if (ofSetup == null && digestOf(state) != before) {
+      ofSetup = "the setup of " + state.getClass().getSimpleName() + " changes a stored field, so a"
+          + " restored server differs from the others. withSetup may set only transient fields.";
+      FormatLog.warn(ofSetup);
+      Optional.ofNullable(mistakes).ifPresent(this::reportTo);
+    }
   }
 
   /** Returns the digest before a call, or a value with which the other methods check nothing. */
@@ -54,7 +72,7 @@ final class MistakeCheck<S> {
 
   void requireUnchanged(long before, S state, Object call, String when) {
     if (before != SKIPPED && digestOf(state) != before) {
-      report(call, "changes the state " + when + ", and nothing undoes that change");
+      report(call, "changes the state " + when);
     }
   }
 

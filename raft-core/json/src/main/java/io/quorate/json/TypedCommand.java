@@ -15,11 +15,12 @@ public interface TypedCommand<S, R extends @Nullable Object> {
    * Changes the state, on every server and again after a restart. So the method must be
    * deterministic, as {@link io.quorate.StateMachine} describes.
    *
-   * <p><b>Nothing is rolled back, so check first, and then change the state.</b> After a
-   * {@link RefusedException}, an earlier change stays on all servers. Any other exception is a bug:
-   * the servers vote, and the caller gets a {@link io.quorate.CommandFailedException}. An earlier
-   * change then makes the servers diverge, because a restarted one leaves the command out. A
-   * {@code TestCluster} and a {@code Simulation} report both mistakes.
+   * <p><b>Check first, and then change the state.</b> A {@link RefusedException} is a result, so an
+   * earlier change stays. Any other exception is a bug: the change is undone, the servers vote, and
+   * the caller gets a {@link io.quorate.CommandFailedException}. The undo applies recent commands
+   * to a copy of the state, which repeats their side effects. It has limits, which
+   * {@code docs/use/typed-commands.md} states, so a {@code TestCluster} and a {@code Simulation}
+   * report both mistakes.
    *
    * @return the result, which is encoded at once. So it may be a part of the state.
    */

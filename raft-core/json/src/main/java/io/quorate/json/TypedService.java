@@ -78,6 +78,9 @@ public final class TypedService<S> {
     Function<S, @Nullable Instant> nextDeadline = state -> null;
     BiConsumer<S, Instant> onTime = (state, now) -> {};
 
+    Consumer<S> setup = state -> {};
+    boolean hasSetup;
+
     private Settings<S> copy() {
       Settings<S> copy = new Settings<>();
       copy.version = version;
@@ -86,6 +89,8 @@ public final class TypedService<S> {
       copy.sharing = sharing;
       copy.nextDeadline = nextDeadline;
       copy.onTime = onTime;
+      copy.setup = setup;
+      copy.hasSetup = hasSetup;
       return copy;
     }
   }
@@ -145,6 +150,21 @@ public final class TypedService<S> {
     return with(copy -> {
       copy.nextDeadline = requireNonNull(nextDeadline, "nextDeadline");
       copy.onTime = requireNonNull(onTime, "onTime");
+    });
+  }
+
+  /**
+   * Prepares each new state object before its first use: at the start, after a restore, and for
+   * each copy with which a failed command is undone. Use it to rebuild indexes, and to hand in
+   * settings. <b>It may set only {@code transient} fields</b>, which the test tools check.
+   *
+   * <p>An exception fails the start, or stops the server at a restore. A second call of this method
+   * replaces the first.
+   */
+  public TypedService<S> withSetup(Consumer<S> setup) {
+    return with(copy -> {
+      copy.setup = requireNonNull(setup, "setup");
+      copy.hasSetup = true;
     });
   }
 

@@ -11,6 +11,8 @@ import io.quorate.json.format.FormatLog;
 import io.quorate.json.format.PacedDigest;
 import io.quorate.json.format.StoredState;
 import io.quorate.model.Bytes;
+import io.quorate.model.Internal;
+import io.quorate.runtime.digest.PacedDigests;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
@@ -31,11 +33,17 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <S> type of the state
  */
-public final class TypedStateMachine<S> implements TimedStateMachine<TypedCommand<S, ?>, Bytes> {
+@SuppressWarnings("exports") // Only the library asks for the unpaced digest.
+public final class TypedStateMachine<S>
+    implements TimedStateMachine<TypedCommand<S, ?>, Bytes>, PacedDigests {
+  private static final String NOT_UNDONE = ", and nothing undoes that change";
+
   private final TypedService<S> service;
   private final StoredState<S> stored;
   private final PacedDigest<S> digest;
   private final MistakeCheck<S> check;
+  private final UndoJournal<S> journal;
+  private final Undo<S> undo;
 
   /** The test tools find this field by its name, and compare no other field of this class. */
   private S state;
@@ -51,6 +59,15 @@ public final class TypedStateMachine<S> implements TimedStateMachine<TypedComman
     state = stored.start(type.getName());
     digest = new PacedDigest<>(service.state);
     check = new MistakeCheck<>(service.state, service.settings.version);
+    journal = new UndoJournal<>(service);
+    undo = new Undo<>(service, journal);
+    setUp();
+  }
+
+  private void setUp() {
+    if (service.settings.hasSetup) {
+      check.setUp(state, service.settings.setup);
+    }
   }
 
   /** Returns the service of this replica. */
@@ -103,17 +120,21 @@ public final class TypedStateMachine<S> implements TimedStateMachine<TypedComman
     service.commands.requireSupport(command, entry.version());
     digest.onChange(entry.time());
     long before = check.before(state);
+    CommandContext context = CommandContext.of(entry.index(), entry.time(), entry.version());
+    journal.begin(state, command, context);
     Object result;
     try {
-      result =
-          command.apply(state, CommandContext.of(entry.index(), entry.time(), entry.version()));
+      result = command.apply(state, context);
     } catch (RefusedException e) {
-      check.requireUnchanged(before, state, command, "before it refuses");
+      journal.end();
+      check.requireUnchanged(before, state, command, "before it refuses" + NOT_UNDONE);
       return Replies.of(e);
-    } catch (RuntimeException e) {
-      check.requireUnchanged(before, state, command, "before it throws");
+    } catch (Exception e) { // Kotlin and Lombok also throw checked exceptions.
+      check.requireUnchanged(before, state, command, "before it throws, and the undo has limits");
+      state = undo.after(e, command.getClass(), entry.index(), state);
       throw e;
     }
+    journal.end();
     check.requireReadable(before, state, command, entry.version());
     try {
       return replies.encode(result);
@@ -123,6 +144,12 @@ public final class TypedStateMachine<S> implements TimedStateMachine<TypedComman
       check.report(command, "has a result that cannot be encoded: " + e.getMessage());
       return Replies.LOST;
     }
+  }
+
+  /** Returns false, because the state is in memory. So even an I/O error fails only its command. */
+  @Override
+  public boolean isFaultOfServer(Exception failure) {
+    return false;
   }
 
   Bytes answer(TypedQuery<S, ?> query) {
@@ -143,7 +170,7 @@ public final class TypedStateMachine<S> implements TimedStateMachine<TypedComman
     } catch (RefusedException e) {
       return Optional.of(Replies.of(e));
     } finally {
-      check.requireUnchanged(before, state, query, "although it is a query");
+      check.requireUnchanged(before, state, query, "although it is a query" + NOT_UNDONE);
     }
   }
 
@@ -174,7 +201,9 @@ public final class TypedStateMachine<S> implements TimedStateMachine<TypedComman
     digest.onTime(now);
     if (isOwn) {
       digest.onChange(now);
+      journal.begin(state, null, CommandContext.of(0, now, 1));
       service.settings.onTime.accept(state, now);
+      journal.end();
     }
   }
 
@@ -183,14 +212,27 @@ public final class TypedStateMachine<S> implements TimedStateMachine<TypedComman
     return digest.of(state);
   }
 
+  /**
+   * Returns the digest, also of a large state.
+   *
+   * @hidden
+   */
+  @Internal
+  @Override
+  public long unpacedDigest() {
+    return digest.unpaced(state);
+  }
+
   @Override
   public Capture snapshot() {
-    return stored.captureWithDigest(state);
+    return stored.captureWithDigest(state, journal::offer);
   }
 
   @Override
   public void restore(InputStream in) throws IOException {
     digest.onRestored();
+    journal.clear();
     stored.restore(in, restored -> state = restored);
+    setUp();
   }
 }

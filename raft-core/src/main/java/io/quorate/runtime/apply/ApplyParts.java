@@ -207,13 +207,15 @@ public final class ApplyParts<C, R> implements AutomaticEntries.Needs {
 
   /**
    * Asks for a last digest, unless the applier has entries to work on, which it must not begin any
-   * more. Returns whether it has asked.
+   * more. A state machine with paced digests is asked even then, because many entries would
+   * otherwise stay unchecked. Returns whether to wait for that digest.
    */
-  public boolean requestLastDigest() {
+  public boolean requestLastDigest(boolean hasProposals) {
     CoreStatus status = node.core().status();
     return status.stopReason() == null
-        && commands.appliedIndex() >= status.commitIndex()
-        && node.applier().post(new ApplyWorker.LastDigest());
+        && (commands.appliedIndex() >= status.commitIndex() || digests.isPaced())
+        && node.applier().post(new ApplyWorker.LastDigest())
+        && (!hasProposals || digests.isPaced());
   }
 
   /**

@@ -13,6 +13,7 @@ import io.quorate.spi.LogLimit;
 import io.quorate.text.Failures;
 import io.quorate.text.SafeLogger;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -177,6 +178,16 @@ public final class DigestScheduler {
   /** Takes a last digest, so that the next start can check every entry. */
   public void onClosing() {
     take(applied);
+    // The other servers have skipped this digest, so it is only stored.
+    long value = isPaced() ? unpacedDigestOf(stateMachine) : StateMachine.NO_DIGEST;
+    if (value != StateMachine.NO_DIGEST) {
+      writer.onDigest(lastApplied.get(), value);
+    }
+  }
+
+  /** Returns whether the last digest before a stop can be much older than a second. */
+  public boolean isPaced() {
+    return stateMachine instanceof PacedDigests;
   }
 
   private void take(long index) {
@@ -184,7 +195,7 @@ public final class DigestScheduler {
       return;
     }
     digested = index;
-    long value = digestOf(stateMachine);
+    long value = orNone(stateMachine::digest);
     if (value == StateMachine.NO_DIGEST) {
       return;
     }
@@ -198,9 +209,13 @@ public final class DigestScheduler {
   }
 
   /** Returns the digest of the state, or {@code NO_DIGEST} if the state machine fails. */
-  static long digestOf(StateMachine<?, ?> stateMachine) {
+  static long unpacedDigestOf(StateMachine<?, ?> machine) {
+    return orNone(machine instanceof PacedDigests paced ? paced::unpacedDigest : machine::digest);
+  }
+
+  private static long orNone(LongSupplier digest) {
     try {
-      return stateMachine.digest();
+      return digest.getAsLong();
     } catch (Throwable e) {
       FAILURES.log(
           end -> Failures.log(LOG, "the state machine failed to compute its digest" + end, e));

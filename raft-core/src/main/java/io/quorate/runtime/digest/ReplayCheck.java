@@ -4,6 +4,8 @@ package io.quorate.runtime.digest;
 import io.quorate.StateMachine;
 import io.quorate.core.api.InitialState;
 import io.quorate.core.api.StopReason.Remedy;
+import io.quorate.model.CommandOutcome;
+import io.quorate.model.EntryKind;
 import io.quorate.runtime.context.ApplierTask;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.NodeEvent;
@@ -11,6 +13,7 @@ import io.quorate.runtime.context.NodeObserver;
 import io.quorate.runtime.worker.NodeFailure;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +54,9 @@ public final class ReplayCheck {
 
   private final boolean isStateOnDisk;
 
+  /** Indexes of the commands that the log counted as failed at the start. */
+  private final long[] failed;
+
   /** Index of the last digest that was equal, or -1. */
   private long equalAt = -1;
 
@@ -79,6 +85,12 @@ public final class ReplayCheck {
     }
     this.reachable = Math.max(first, start.log().hardState().appliedIndex());
     this.isStateOnDisk = start.durableState();
+    this.failed = start.log().controlEntries().stream()
+        .filter(entry -> entry.kind() == EntryKind.OUTCOME)
+        .map(entry -> CommandOutcome.fromBytes(entry.payload()))
+        .filter(CommandOutcome::failed)
+        .mapToLong(CommandOutcome::index)
+        .toArray();
     this.isReported = reachable == 0;
     update();
   }
@@ -137,11 +149,11 @@ public final class ReplayCheck {
       return;
     }
     KeyedDigest before = expected.getFirst();
-    long now = DigestScheduler.digestOf(stateMachine);
+    long now = DigestScheduler.unpacedDigestOf(stateMachine);
     if (now == before.value()) {
       equalAt = index;
     } else if (now != StateMachine.NO_DIGEST && isComparable(before)) {
-      String what = difference(index) + ". Start the earlier release again"
+      String what = difference(index) + "." + omission(index) + " Start the earlier release again"
           + (isStateOnDisk
               ? ", but the state on disk may need a repair first."
               : ": this start has changed no data.")
@@ -166,6 +178,20 @@ public final class ReplayCheck {
     }
     return difference + "this release applies the entries " + from + " to " + index + " differently"
         + (equalAt < 0 ? ", or its restore() or digest() has changed" + orSnapshot() : "");
+  }
+
+  /** Names the failed commands that the replay has left out since the last equal state. */
+  private String omission(long index) {
+    long[] omitted = Arrays.stream(failed)
+        .filter(command -> command > Math.max(equalAt, first) && command <= index)
+        .toArray();
+    return omitted.length == 0
+        ? ""
+        : " The replay has left out the failed command at entry " + omitted[0]
+            + (omitted.length == 1 ? "" : " and " + (omitted.length - 1) + " later ones")
+            + ". If the earlier release stops too, or the code is unchanged, such a command has"
+            + " changed the state before it threw: raise the setting digestVersion on all servers,"
+            + " which then start without that change.";
   }
 
   private String orSnapshot() {

@@ -53,11 +53,16 @@ class ReplayCheckTest {
     long salt = 1;
     boolean refusesDebts = true;
     boolean hasDigest = true;
+
+    /** Taken before a debt is refused, which is a bug. */
+    long fine;
+
     long balance;
 
     @Override
     public Long apply(Entry<Long> entry) {
       if (entry.command() < 0 && refusesDebts) {
+        balance -= fine;
         throw new IllegalArgumentException("a debt");
       }
       return balance += entry.command() - (entry.command() >= LARGE ? fee : 0);
@@ -168,6 +173,30 @@ class ReplayCheckTest {
 
     restart(N2, RIGHT);
     assertHealthy(N2, 1201);
+  }
+
+  @Test
+  @DisplayName(
+      "a change before an exception stops the replay, which names the command and a way out")
+  void halfACommand() {
+    ALL.forEach(id -> install(id, account -> account.fine = 7));
+    servers.form();
+    long failed = deposit(100) + 1;
+    assertThatThrownBy(() -> deposit(-1)).hasMessageContaining("a debt");
+    deposit(100);
+    awaitStoredDigests();
+
+    ALL.forEach(id -> restart(id, RIGHT));
+    pass(5);
+    assertThat(ALL)
+        .allSatisfy(id -> assertThat(stopReason(id))
+            .contains("left out the failed command at entry " + failed + ".", "digestVersion"));
+
+    ALL.forEach(
+        id -> servers.server(id).config = RaftConfig.builder().digestVersion(2).build());
+    ALL.forEach(id -> restart(id, RIGHT));
+    pass(5);
+    ALL.forEach(id -> assertHealthy(id, 201));
   }
 
   @Test

@@ -50,6 +50,22 @@ class LedgerTest {
     }
   }
 
+  @Test
+  void anIndexSurvivesARestore() {
+    var service = Staff.service(new Staff.Settings(10));
+    try (var cluster = TestCluster.start(1, 42, service::newStateMachine, service.commandCodec())) {
+      NodeId id = cluster.leader();
+      cluster.propose(new Staff.Hire(new Staff.Person("ann", "sales")));
+      cluster.await(cluster.node(id).snapshot());
+      cluster.crash(id);
+      cluster.restart(id);
+      cluster.propose(new Staff.Hire(new Staff.Person("bob", "sales")));
+      var staff = cluster.stateMachine(id).caller(cluster.node(id));
+      assertThat(staff.query(new Staff.Team("sales")).join()).containsExactly("ann", "bob");
+      assertThat(cluster.checkStateMachine()).isEmpty();
+    }
+  }
+
   private record Customers()
       implements Workload<TypedCommand<Ledger, ?>, Bytes, TypedStateMachine<Ledger>> {
     @Override
@@ -85,12 +101,13 @@ class LedgerTest {
   @Test
   void theGuideShowsThisCode() throws IOException {
     StringBuilder code = new StringBuilder();
-    for (String name : List.of("Ledger", "LedgerServer", "LedgerTest", "LedgerUpgradeTest")) {
+    for (String name :
+        List.of("Ledger", "Staff", "LedgerServer", "LedgerTest", "LedgerUpgradeTest")) {
       code.append(
           CodeBlocks.codeOf(SOURCES + name + ".java").replaceAll("@Override|@Nullable", ""));
     }
     assertThat(CodeBlocks.shownBy(GUIDE))
-        .filteredOn(block -> !block.contains("@Since")) // SecondRelease compiles that one.
+        .filteredOn(block -> !block.contains("@Since")) // LedgerRelease compiles that one.
         .hasSizeGreaterThan(3)
         .allSatisfy(
             block -> assertThat(code).containsIgnoringWhitespaces(block.replaceFirst("}\n$", "")));

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.examples.ledger;
 
-import static java.util.Objects.requireNonNull;
-import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,8 +11,6 @@ import io.quorate.examples.ledger.Ledger.Moved;
 import io.quorate.examples.ledger.Ledger.Open;
 import io.quorate.examples.ledger.Ledger.Transfer;
 import io.quorate.fixtures.Await;
-import io.quorate.fixtures.ChildProcess;
-import io.quorate.fixtures.Jvm;
 import io.quorate.json.Caller;
 import io.quorate.json.RefusedException;
 import io.quorate.json.TypedCommand;
@@ -24,15 +20,12 @@ import io.quorate.model.NodeId;
 import io.quorate.rehearsal.Rehearsal;
 import io.quorate.rehearsal.Release;
 import io.quorate.transport.netty.RaftClient;
-import io.quorate.transport.netty.loopback.LoopbackPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -51,10 +44,10 @@ class LedgerUpgradeTest {
   private static final List<String> NEW_COMMANDS =
       List.of(TRANSFER + ",'fee':5}", "{'@type':'Close','account':'bob'}");
 
-  private final Map<String, String> addresses = new TreeMap<>();
-  private final Map<String, ChildProcess> servers = new TreeMap<>();
   private final AtomicBoolean isOver = new AtomicBoolean();
   private final AtomicLong transfers = new AtomicLong();
+
+  private LedgerProcesses servers;
 
   @TempDir
   Path home;
@@ -82,16 +75,14 @@ class LedgerUpgradeTest {
   @AfterEach
   void stop() {
     isOver.set(true);
-    servers.values().forEach(ChildProcess::close);
+    Optional.ofNullable(servers).ifPresent(LedgerProcesses::close);
   }
 
   @Test
-  void anOldClientCallsTheSecondRelease() throws Exception {
-    String address = LoopbackPorts.reserveAddress();
-    addresses.put("n1", address);
-    SecondRelease second = SecondRelease.compile(home);
-    launch("n1", second.classPath());
-    awaitReady("n1");
+  void anOldClientCallsTheLedgerRelease() throws Exception {
+    LedgerRelease second = LedgerRelease.second(home);
+    servers = new LedgerProcesses(home, List.of("n1"), second.classPath());
+    String address = servers.address("n1");
     callAsInTheGuide(new String[] {address});
     try (var young = Client.of(second.service(), address)) {
       assertThat(young.call("{'@type':'Transfer','from':'ann','to':'bob','cents':1,'fee':5}"))
@@ -104,14 +95,10 @@ class LedgerUpgradeTest {
   @Test
   @EnabledIfSystemProperty(named = "ledger.upgrade", matches = "true")
   void noOrdinaryCommandFails() throws Exception {
-    IDS.forEach(id -> addresses.put(id, LoopbackPorts.reserveAddress()));
-    for (String id : IDS) {
-      launch(id, FIRST);
-    }
-    SecondRelease second = SecondRelease.compile(home);
+    servers = new LedgerProcesses(home, IDS, FIRST);
+    LedgerRelease second = LedgerRelease.second(home);
     TypedService<?> next = second.service();
-    IDS.forEach(this::awaitReady);
-    String[] all = addresses.values().toArray(String[]::new);
+    String[] all = servers.addresses();
     callAsInTheGuide(all);
     try (var old = Client.of(Ledger.SERVICE, all);
         var young = Client.of(next, all)) {
@@ -119,15 +106,14 @@ class LedgerUpgradeTest {
       old.call("{'@type':'Open','account':'joe','cents':0}");
       var load = CompletableFuture.allOf(keepSending(old), keepSending(young));
 
-      restart("n1", FIRST);
+      servers.restart("n1", FIRST);
       old.raft.snapshot(NodeId.of("n3")).join();
-      server("n2").kill();
-      server("n2").awaitExit(Await.LIMIT);
+      servers.kill("n2");
       Files.move(home.resolve("n2"), home.resolve("lost"));
-      restart("n2", FIRST);
+      servers.restart("n2", FIRST);
       rehearse(second);
       for (String id : IDS) {
-        restart(id, second.classPath());
+        servers.restart(id, second.classPath());
         for (String leader : id.equals("n3") ? List.of("n3") : List.of(id, "n3")) {
           old.raft.transferLeadership(NodeId.of(leader)).join();
           sendEarly(next, leader);
@@ -148,7 +134,7 @@ class LedgerUpgradeTest {
               .filter(each -> each.health().ready())
               .count()
           == 3);
-      servers.values().forEach(server -> assertThat(server.output()).doesNotContain("differ"));
+      IDS.forEach(servers::assertSound);
       System.out.println(transfers + " ordinary transfers");
     }
   }
@@ -167,7 +153,7 @@ class LedgerUpgradeTest {
     }
   }
 
-  private void rehearse(SecondRelease second) throws IOException {
+  private void rehearse(LedgerRelease second) throws IOException {
     String machine = LedgerUpgradeTest.class.getName() + "#stateMachine";
     var report = Rehearsal.of(home.resolve("lost"))
         .checkpointTime(Duration.ofMillis(200))
@@ -181,7 +167,7 @@ class LedgerUpgradeTest {
   }
 
   private void sendEarly(TypedService<?> next, String leader) {
-    try (var client = Client.of(next, requireNonNull(addresses.get(leader)))) {
+    try (var client = Client.of(next, servers.address(leader))) {
       for (String command : NEW_COMMANDS) {
         assertThatThrownBy(() -> client.call(command))
             .cause()
@@ -204,31 +190,5 @@ class LedgerUpgradeTest {
   private void awaitTransfers(CompletableFuture<Void> load) {
     long before = transfers.get();
     Await.until(() -> load.isDone() || transfers.get() > before + 10);
-  }
-
-  private void restart(String id, String classPath) throws Exception {
-    ChildProcess server = server(id);
-    server.kill();
-    server.awaitExit(Await.LIMIT);
-    assertThat(server.output()).doesNotContain("differ");
-    launch(id, classPath);
-    awaitReady(id);
-  }
-
-  private void launch(String id, String classPath) throws IOException {
-    String seeds = addresses.entrySet().stream().map(Object::toString).collect(joining(","));
-    ProcessBuilder command = Jvm.quick("-Xmx192m")
-        .classPath(classPath)
-        .running(LedgerServer.class, id, seeds, home.resolve(id));
-    servers.put(id, ChildProcess.start(command, Files.createTempFile(home, id, ".log")));
-  }
-
-  private ChildProcess server(String id) {
-    return requireNonNull(servers.get(id));
-  }
-
-  private void awaitReady(String id) {
-    ChildProcess server = server(id);
-    Await.until(server::output, () -> server.output().contains("READY"));
   }
 }

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,7 +51,13 @@ public final class CheckedSnapshots<S> {
    * @param hasDigest whether the state machine uses {@link StoredJson#digest}
    */
   public Capture capture(S state, boolean hasDigest) {
+    return capture(state, hasDigest, bytes -> {});
+  }
+
+  /** Captures a state, and shows its JSON at once. */
+  Capture capture(S state, boolean hasDigest, Consumer<byte[]> onJson) {
     byte[] bytes = write(json.writer(), state);
+    onJson.accept(bytes);
     Object image = json.image(state, sharing, hasDigest);
     return out -> {
       Difference difference = compare(image, json.image(read(bytes), sharing, hasDigest));

@@ -24,10 +24,7 @@ public final class PacedDigest<S> {
   /** Size of the JSON from which a snapshot stalls the commands for about a second. */
   private static final long OUTGROWN_BYTES = 50_000_000;
 
-  /**
-   * {@code docs/use/typed-commands.md} states this period and the two sizes above.
-   * {@code TypedStateMachine.configure} states the period and the smaller size.
-   */
+  /** Time between two digests of a large state. */
   private static final long PERIOD_SECONDS = 30;
 
   private final StoredJson<S> json;
@@ -88,13 +85,25 @@ public final class PacedDigest<S> {
   /** Returns the digest of the state, or {@code NO_DIGEST}. */
   public long of(S state) {
     if (!isSkipping() || (isDue && known == StateMachine.NO_DIGEST)) {
-      StoredJson.Measure measure = json.measure(state);
-      known = measure.digest();
-      bytes = measure.bytes();
-      warnIfOutgrown();
+      compute(state);
     }
     isDue = false;
     return known;
+  }
+
+  /** Returns the digest of the state, whatever it costs. */
+  public long unpaced(S state) {
+    if (!isSkipping() || known == StateMachine.NO_DIGEST) {
+      compute(state);
+    }
+    return known;
+  }
+
+  private void compute(S state) {
+    StoredJson.Measure measure = json.measure(state);
+    known = measure.digest();
+    bytes = measure.bytes();
+    warnIfOutgrown();
   }
 
   private void warnIfOutgrown() {

@@ -103,6 +103,11 @@ public final class StoredJson<T> {
     }
   }
 
+  /** Returns the JSON of a value, without the checks of the codec. */
+  public byte[] write(T value) throws IOException {
+    return writer.writeValueAsBytes(value);
+  }
+
   ObjectWriter writer() {
     return writer;
   }
@@ -112,7 +117,8 @@ public final class StoredJson<T> {
     return Mappers.builder(frontend).build().writerFor(root);
   }
 
-  T read(byte[] json) throws IOException {
+  /** Reads what {@link #write} has returned. */
+  public T read(byte[] json) throws IOException {
     return read(reader, json);
   }
 

@@ -72,9 +72,9 @@ public final class StoredState<S> {
     return snapshots.capture(state, usesDigest(machine));
   }
 
-  /** Captures the state of a state machine that always has a digest. */
-  public Capture captureWithDigest(S state) {
-    return snapshots.capture(state, /* hasDigest= */ true);
+  /** Captures the state of a state machine that always has a digest, and shows its JSON at once. */
+  public Capture captureWithDigest(S state, Consumer<byte[]> onJson) {
+    return snapshots.capture(state, /* hasDigest= */ true, onJson);
   }
 
   /** The first snapshot can come before the first digest. */

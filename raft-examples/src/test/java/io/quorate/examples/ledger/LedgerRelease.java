@@ -10,27 +10,35 @@ import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.spi.ToolProvider;
 
-/** The ledger with the guide's block for the second release in place of its {@code Transfer}. */
-record SecondRelease(Path classes) {
+/** Another release of the ledger, compiled from a changed source. */
+record LedgerRelease(Path classes) {
   private static final String CLASS_PATH = System.getProperty("java.class.path");
 
-  static SecondRelease compile(Path directory) throws IOException {
+  /** Has the guide's block for the second release in place of {@code Transfer}. */
+  static LedgerRelease second(Path directory) throws IOException {
     String block = CodeBlocks.shownBy(LedgerTest.GUIDE).stream()
         .filter(each -> each.contains("@Since"))
         .findFirst()
         .orElseThrow();
-    String source = Files.readString(Path.of(LedgerTest.SOURCES, "Ledger.java"))
-        .replaceFirst("(?s)record Transfer.*?\n  }\n", Matcher.quoteReplacement(block))
-        .replaceFirst("import ", "import io.quorate.json.Since;\nimport ");
+    return patched(
+        directory,
+        source -> source
+            .replaceFirst("(?s)record Transfer.*?\n  }\n", Matcher.quoteReplacement(block))
+            .replaceFirst("import ", "import io.quorate.json.Since;\nimport "));
+  }
+
+  static LedgerRelease patched(Path directory, UnaryOperator<String> change) throws IOException {
+    String source = change.apply(Files.readString(Path.of(LedgerTest.SOURCES, "Ledger.java")));
     Path file = Files.writeString(directory.resolve("Ledger.java"), source);
     Path classes = directory.resolve("release2");
     String[] arguments = {"-proc:none", "-cp", CLASS_PATH, "-d", classes.toString(), "" + file};
     assertThat(ToolProvider.findFirst("javac").orElseThrow().run(System.out, System.err, arguments))
         .isZero();
-    return new SecondRelease(classes);
+    return new LedgerRelease(classes);
   }
 
   String classPath() {
@@ -39,7 +47,7 @@ record SecondRelease(Path classes) {
 
   /** Loads this release into the test's JVM. */
   TypedService<?> service() throws ReflectiveOperationException {
-    ClassLoader loader = new ClassLoader(SecondRelease.class.getClassLoader()) {
+    ClassLoader loader = new ClassLoader(LedgerRelease.class.getClassLoader()) {
       @Override
       protected synchronized Class<?> loadClass(String name, boolean resolve)
           throws ClassNotFoundException {
