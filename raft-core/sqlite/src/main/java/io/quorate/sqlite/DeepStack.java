@@ -4,8 +4,10 @@ package io.quorate.sqlite;
 import static java.util.Objects.requireNonNull;
 
 import io.quorate.concurrent.Waits;
+import io.quorate.runtime.worker.WorkerThread;
 import io.quorate.sqlite.GuardedConnection.Call;
 import io.quorate.sqlite.SchemaNesting.Reach;
+import io.quorate.text.SafeLogger;
 import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -18,9 +20,11 @@ import org.sqlite.SQLiteConnection;
 /**
  * The stack for SQL with a deep {@link Nesting}. An overflow in native code ends the process, so
  * such SQL runs on a thread whose stack is made for it, while the caller waits. The free stack
- * never decides anything, so all servers agree.
+ * decides no refusal, so all servers agree.
  */
 final class DeepStack implements AutoCloseable {
+  private static final SafeLogger LOG = SafeLogger.limited(SqliteStateMachine.class);
+
   /**
    * No statement within SQLite's limit of a million bytes has more levels by itself.
    * {@code docs/use/sqlite.md} states both limits.
@@ -29,6 +33,12 @@ final class DeepStack implements AutoCloseable {
 
   /** The levels that fit into the JVM's default stack, beside the caller's frames. */
   static final long USUAL_LEVELS = 500;
+
+  /** The levels that fit into the stack of a state machine, beside a chain of triggers. */
+  private static final long LEVELS_OF_LARGE_STACK = 4000;
+
+  /** The levels whose bytes hold the deepest expression that SQLite accepts. */
+  private static final long LEVELS_OF_FLAT_STATEMENT = 400;
 
   /** Room for the recursions that SQLite limits itself: patterns, triggers and JSON. */
   private static final long BASE_BYTES = 8 << 20;
@@ -46,6 +56,8 @@ final class DeepStack implements AutoCloseable {
   private @Nullable ExecutorService thread;
   private long levelsOfThread;
   private boolean hasCachedLongChain;
+  private boolean isUnwrapped;
+  private boolean hasWarned;
 
   private DeepStack(SQLiteConnection db, SchemaSource source, SchemaStack stored) {
     this.db = db;
@@ -57,9 +69,18 @@ final class DeepStack implements AutoCloseable {
     return new DeepStack(db, () -> new SchemaNesting(db), stored);
   }
 
-  /** Returns the stack of a transaction that has loaded its schema, and cannot change it. */
+  /** Returns the stack of transactions that have loaded their schema, and cannot change it. */
   static DeepStack ofReads(SQLiteConnection db, SchemaSource source) {
     return new DeepStack(db, source, new SchemaStack());
+  }
+
+  /**
+   * Notes that the application has the driver's connection, and so can define functions. They may
+   * need the locks and thread-local values of the caller, so SQL then stays there as far as it
+   * fits.
+   */
+  void onUnwrapped() {
+    isUnwrapped = true;
   }
 
   void forgetSchema() {
@@ -85,40 +106,50 @@ final class DeepStack implements AutoCloseable {
     if ((sql.isAt(0, "CREATE") || sql.isAt(0, "ALTER")) && sql.levels() <= MAX_LEVELS) {
       stored.note(sql);
     }
-    return run(SchemaNesting.isSelfContained(sql) ? Reach.of(sql) : schema().of(sql), call);
+    Reach reach = SchemaNesting.isSelfContained(sql) ? Reach.of(sql) : schema().of(sql);
+    long surplus = sql.levels() - LEVELS_OF_FLAT_STATEMENT;
+    return run(reach, isUnwrapped && surplus > 0 && Nesting.isFlat(sql) ? surplus : 0, call);
   }
 
   /** Runs a call that computes the next row of a statement. */
   @Nullable
   Object step(SqlStatement sql, Call call) throws SQLException {
     Reach reach = schema().of(sql);
-    return reach.recursesForRows() ? run(reach, call) : call.run();
+    return reach.recursesForRows() ? run(reach, 0, call) : call.run();
   }
 
   /** Runs a call that may look at each object of the schema. */
   @Nullable
   Object runOnAll(Call call) throws SQLException {
-    return run(schema().ofAll(), call);
+    return run(schema().ofAll(), 0, call);
   }
 
   /** Runs a call that may read each table, but no view. */
   @Nullable
   Object runOnTables(Call call) throws SQLException {
-    return run(schema().ofTables(), call);
+    return run(schema().ofTables(), 0, call);
   }
 
-  private @Nullable Object run(Reach reach, Call call) throws SQLException {
+  /** Runs a call, whose reach is known to count at least {@code surplus} levels too many. */
+  private @Nullable Object run(Reach reach, long surplus, Call call) throws SQLException {
     if (reach.levels() > MAX_LEVELS) {
       throw new Refusal(
           "SQL that is nested " + reach.levels() + " levels deep, with its views and triggers,",
           "the limit is " + MAX_LEVELS + ". Use shorter chains of views and subqueries");
     }
     hasCachedLongChain |= reach.views() > 0 && schema().mayHaveLongChain();
-    long levels = Math.max(reach.levels(), stored.bytesOfCommands() / BYTES_OF_LEVEL);
+    long ofSchema = stored.bytesOfCommands() / BYTES_OF_LEVEL;
+    long room = isUnwrapped && WorkerThread.hasLargeStack() ? LEVELS_OF_LARGE_STACK : USUAL_LEVELS;
     // Within a function that SQLite has called, another thread would wait for the connection.
-    return levels <= USUAL_LEVELS || Thread.holdsLock(db.getDatabase())
-        ? call.run()
-        : await(call, threadFor(levels));
+    if (Math.max(reach.levels() - surplus, ofSchema) <= room
+        || Thread.holdsLock(db.getDatabase())) {
+      return call.run();
+    } else if (isUnwrapped && !hasWarned) {
+      hasWarned = true;
+      LOG.warn(
+          "SQL that may be nested deeply runs on another thread, and so do the functions that you have defined through unwrap. If they need the caller's thread, see docs/use/sqlite.md");
+    }
+    return await(call, threadFor(Math.max(reach.levels(), ofSchema)));
   }
 
   /** Runs a call on another thread. The wait ignores interrupts, as SQLite itself does. */

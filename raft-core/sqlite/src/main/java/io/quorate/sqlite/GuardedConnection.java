@@ -141,6 +141,8 @@ final class GuardedConnection implements AutoCloseable {
         return null;
       } else if (hasEnded()) {
         throw new SQLException("this object is closed, or its command or read has ended");
+      } else if (name.equals("unwrap")) {
+        stack.onUnwrapped();
       }
       try {
         errors.check();

@@ -3,6 +3,10 @@ package io.quorate.sqlite;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * An upper bound of how deeply SQLite recurses when it compiles a text, in <i>levels</i>. A level
@@ -17,6 +21,7 @@ import java.util.Deque;
 final class Nesting {
   private static final int LEVELS_OF_ROW = 3;
   private static final int LEVELS_OF_SELECT = 4;
+  private static final Set<String> CHAINING = Set.of("CREATE", "ALTER", "WITH", "OVER", "COLLATE");
 
   /** The tokens between two parentheses, or those of the whole statement. */
   private static final class Group {
@@ -51,6 +56,32 @@ final class Nesting {
   /** Returns the levels of a statement, without those of the views and triggers that it uses. */
   static long of(SqlStatement sql) {
     return new Nesting().count(sql);
+  }
+
+  /**
+   * Returns whether only the depth of an expression matters, which SQLite limits itself. Such a
+   * statement is no definition, and has at most one query. Its rows name the same functions,
+   * because SQLite chains only a mixture of constant and computed rows. Its results are short,
+   * because an alias adds their depth to that of a condition.
+   */
+  static boolean isFlat(SqlStatement sql) {
+    Set<List<String>> rows = new HashSet<>();
+    int queries = 0;
+    boolean isInResults = false;
+    for (int i = 0, depth = 0; i < sql.size(); i++) {
+      depth += sql.isAt(i, "(") ? 1 : sql.isAt(i, ")") ? -1 : 0;
+      queries += sql.isAt(i, "SELECT") || sql.isAt(i, "VALUES") ? 1 : 0;
+      isInResults = sql.isAt(i, "SELECT") || (isInResults && !sql.isAt(i, "FROM"));
+      if (depth > 20 || CHAINING.contains(sql.keyword(i)) || (isInResults && i > 100)) {
+        return false;
+      } else if (sql.isAt(i - 2, ")", ",", "(")) {
+        rows.add(IntStream.range(i, sql.closing(i))
+            .filter(at -> !sql.isLiteral(at))
+            .mapToObj(sql::name)
+            .toList());
+      }
+    }
+    return queries <= 1 && rows.size() <= 1;
   }
 
   private long count(SqlStatement sql) {

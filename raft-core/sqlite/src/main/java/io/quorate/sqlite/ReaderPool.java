@@ -103,6 +103,7 @@ final class ReaderPool {
   /** One connection, which asks its read now and then whether to go on. */
   private final class Reader extends ProgressHandler {
     private final SQLiteConnection db = Sqlite.openReadOnly(file);
+    private final DeepStack deep = DeepStack.ofReads(db, this::nesting);
     private @Nullable RunningRead current;
 
     Reader() throws SQLException {
@@ -119,8 +120,8 @@ final class ReaderPool {
       try {
         current = read;
         stack.beginRead(db);
-        var statements =
-            new StatementCache(db, SqlRules.READ, DeepStack.ofReads(db, this::nesting));
+        deep.forgetSchema();
+        var statements = new StatementCache(db, SqlRules.READ, deep);
         T answer;
         try (var guard = new GuardedConnection(db, statements, new ErrorLatch(), read)) {
           answer = query.from(guard.connection());

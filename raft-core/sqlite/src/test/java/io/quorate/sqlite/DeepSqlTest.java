@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.sqlite.SQLiteConnection;
 
 /**
  * No statement overflows the native stack. That would end the process, so each test has its own.
@@ -73,6 +74,9 @@ class DeepSqlTest {
     }
 
     private static String firstValue(Connection db, String sql) throws SQLException {
+      if (Boolean.getBoolean("unwrap")) {
+        db.unwrap(SQLiteConnection.class);
+      }
       PreparedStatement statement = db.prepareStatement(sql);
       return statement.execute()
           ? "" + statement.getResultSet().getString(1)
@@ -97,34 +101,45 @@ class DeepSqlTest {
     }
   }
 
-  private String grow(RecursiveForm form, int from, int to, String stack) throws Exception {
+  private String grow(RecursiveForm form, int from, int to, String... options) throws Exception {
     return ChildProcess.run(
         Jvm.quick(
-                "-Xmx1g",
-                "-Xss" + stack,
-                "-XX:ErrorFile=" + home.resolve("crash.log"),
-                "-Djava.io.tmpdir=" + home)
+                "-Xmx1g", "-XX:ErrorFile=" + home.resolve("crash.log"), "-Djava.io.tmpdir=" + home)
+            .options(options)
             .running(Growth.class, form, home, from, to),
         Duration.ofMinutes(5));
   }
 
   @Test
   void manyRowsWithTheTimeNeedNoLargeStackOfTheCaller() throws Exception {
-    assertThat(grow(RecursiveForm.ROWS_WITH_TIME, 125, 8000, "1m"))
+    assertThat(grow(RecursiveForm.ROWS_WITH_TIME, 125, 8000, "-Xss1m"))
         .contains("8000 8000 changed")
         .doesNotContain(FAILED);
   }
 
   @Test
   void aDeepViewNeedsNoLargeStackToBeLoaded() throws Exception {
-    assertThat(grow(RecursiveForm.STORED_OPERATORS, 150_000, 150_000, "1m")).contains("150000 1");
+    assertThat(grow(RecursiveForm.STORED_OPERATORS, 150_000, 150_000, "-Xss1m"))
+        .contains("150000 1");
+  }
+
+  /** SQL stays on the caller's thread more often once the application can have functions. */
+  @Tag("slow")
+  @ParameterizedTest
+  @EnumSource(
+      mode = EnumSource.Mode.MATCH_ALL,
+      names = "COMPUTED.*|OPERATORS|OPERATORS_IN.*|.*ALIAS|WINDOWS|COMPOUND_OF_VALUES")
+  void anUnwrappedConnectionNeedsNoLargeStackEither(RecursiveForm form) throws Exception {
+    assertThat(grow(form, 245, 4000, "-Xss1m", "-Dunwrap=true"))
+        .contains(form + " 490 ")
+        .doesNotContain("245 " + FAILED);
   }
 
   @Tag("thorough")
   @ParameterizedTest
   @EnumSource
   void eachFormFailsWithItsCauseAndTheProcessLives(RecursiveForm form) throws Exception {
-    String output = grow(form, 35, 10_000_000, "8m");
+    String output = grow(form, 35, 10_000_000, "-Xss8m");
     List<String> sizes =
         output.lines().filter(line -> line.startsWith(form + " ")).toList();
     sizes.subList(Math.max(0, sizes.size() - 2), sizes.size()).forEach(System.out::println);

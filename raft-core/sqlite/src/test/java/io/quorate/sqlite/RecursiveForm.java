@@ -12,12 +12,21 @@ enum RecursiveForm {
   ROWS_WITH_TIME(n -> "CREATE TABLE t (a)", n -> insert(n, "CURRENT_TIME")),
   ROWS_WITH_RANDOM(n -> "CREATE TABLE t (a)", n -> insert(n, "random()")),
   ROWS_WITH_SUBQUERY(n -> "CREATE TABLE t (a)", n -> insert(n, "(SELECT 1)")),
+  COMPUTED_BEHIND_CONSTANT_ROWS(
+      n -> "CREATE TABLE t (a)",
+      n -> "INSERT INTO t VALUES (1), (1), " + list(n, ",", i -> "(random())")),
+  COMPUTED_ROWS(
+      n -> "CREATE TABLE t (a)", n -> "INSERT INTO t VALUES " + list(n, ",", i -> "(random())")),
   ROWS_OF_QUERY(n -> "VALUES " + list(n, ",", i -> i % 2 == 0 ? "(1)" : "(random())")),
   ROWS_BESIDE_WITH(
       n -> "WITH c AS (VALUES " + list(n, ",", i -> "(1)") + ") SELECT count(*) FROM c"),
   UNION_OF_SELECTS(n -> count(list(n, " UNION ALL ", i -> "SELECT 1"))),
   COMPOUND_OF_VALUES(n -> count(list(n, " EXCEPT ", i -> "VALUES(1)"))),
   OPERATORS(n -> "SELECT " + list(n, "+", i -> "1")),
+  OPERATORS_IN_CONDITION(
+      n -> "CREATE TABLE t (a)", n -> "SELECT count(*) FROM t WHERE " + "~".repeat(n) + "a"),
+  OPERATORS_THROUGH_ALIAS(
+      n -> "SELECT " + "~".repeat(n) + "random() * 0 a WHERE " + "~".repeat(n) + "a OR 1"),
   PARENTHESES(n -> "SELECT " + "(".repeat(n) + "1" + ")".repeat(n)),
   CALLS(n -> "SELECT " + "abs(".repeat(n) + "1" + ")".repeat(n)),
   COLLATIONS(n -> "SELECT 'a'" + " COLLATE rtrim".repeat(n)),

@@ -33,7 +33,7 @@ final class WorkerPool {
   private static final long MEMORY_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
   private final String name;
-  private final PoolSize size;
+  final PoolSize size;
   private final LongSupplier clock;
   private final @Nullable ClassLoader contextLoader;
   private final SafeLogger log;

@@ -43,6 +43,11 @@ public final class WorkerThread extends Thread {
     return currentThread() instanceof WorkerThread;
   }
 
+  /** Returns whether the calling thread has the {@link StackSize} of a state machine. */
+  public static boolean hasLargeStack() {
+    return currentThread() instanceof WorkerThread thread && thread.pool.size.stackBytes() > 0;
+  }
+
   /** Returns whether the calling thread belongs to a pool in which further tasks wait. */
   static boolean hasFurtherWork() {
     return currentThread() instanceof WorkerThread thread
