@@ -23,4 +23,7 @@ module io.quorate.json {
   // Jackson creates the filter of unused values.
   opens io.quorate.json.format to
       com.fasterxml.jackson.databind;
+
+  provides com.fasterxml.jackson.databind.Module with
+      io.quorate.json.format.Frontend.ModuleBinding;
 }

@@ -20,6 +20,7 @@ import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.core.ResolvableType;
+import org.springframework.util.ClassUtils;
 
 /**
  * Defines the node for the application's state machine. A {@code @Bean} method cannot do that,
@@ -27,6 +28,10 @@ import org.springframework.core.ResolvableType;
  */
 final class NodeRegistrar implements BeanDefinitionRegistryPostProcessor {
   /** A name, because the starter does not depend on that artifact. */
+  /** False on a module path without Jackson, where an application brings its own codecs. */
+  private static final boolean HAS_JSON = ClassUtils.isPresent(
+      "io.quorate.json.TypedStateMachine", NodeRegistrar.class.getClassLoader());
+
   private static final String SQLITE_MACHINE = "io.quorate.sqlite.SqliteStateMachine";
 
   private record Machine(String bean, ResolvableType commands, ResolvableType results) {}
@@ -65,7 +70,7 @@ final class NodeRegistrar implements BeanDefinitionRegistryPostProcessor {
     node.setDestroyMethodName("close");
     node.setLazyInit(false);
     registry.registerBeanDefinition("raftNode", node);
-    if (namesOf(beans, TypedStateMachine.class).contains(machine.bean())) {
+    if (HAS_JSON && namesOf(beans, TypedStateMachine.class).contains(machine.bean())) {
       registry.registerBeanDefinition("raftCaller", caller(beans, machine));
     }
   }
@@ -116,9 +121,9 @@ final class NodeRegistrar implements BeanDefinitionRegistryPostProcessor {
       };
     }
     RaftServer server = beans.getBean(RaftServer.class);
-    boolean isTyped = state instanceof TypedStateMachine;
+    boolean isTyped = HAS_JSON && state instanceof TypedStateMachine;
     RaftNode.Builder<C, R> node = isTyped
-        ? (RaftNode.Builder<C, R>) typedNode(server, (TypedStateMachine<?>) state)
+        ? (RaftNode.Builder<C, R>) typedNode(server, state)
         : server.node(
             QuorateAutoConfiguration.APPLICATION_GROUP, state, codec(beans, machine.commands()));
     settings.keepKeys.ifPresent(keep -> {
@@ -132,7 +137,7 @@ final class NodeRegistrar implements BeanDefinitionRegistryPostProcessor {
         .forEach(customizer -> ((NodeCustomizer<C, R>) customizer).customize(node));
     try {
       RaftNode<C, R> started = node.start();
-      if (settings.isDevelopment()) {
+      if (HAS_JSON && settings.isDevelopment()) {
         DevelopmentCheck.watch(started, beans.getBean(machine.bean()));
       }
       return started;
@@ -153,8 +158,10 @@ final class NodeRegistrar implements BeanDefinitionRegistryPostProcessor {
     return isSqlite && target != null ? callable(target) : bean;
   }
 
-  private static <S> RaftNode.Builder<?, ?> typedNode(
-      RaftServer server, TypedStateMachine<S> machine) {
+  /** Spring loads the types in all signatures, so this one names none of {@code raft-json}. */
+  private static RaftNode.Builder<?, ?> typedNode(RaftServer server, Object typed) {
+    @SuppressWarnings("unchecked") // The type of the state does not matter here.
+    var machine = (TypedStateMachine<Object>) typed;
     return machine.configure(server.node(
         QuorateAutoConfiguration.APPLICATION_GROUP, machine, machine.service().commandCodec()));
   }

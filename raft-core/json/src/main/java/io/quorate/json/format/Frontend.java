@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.json.format;
 
+import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.util.ClassUtil;
 import io.quorate.json.JsonCodec;
 import io.quorate.json.JsonStateMachine;
@@ -44,4 +45,12 @@ public record Frontend(
       return false;
     }
   }
+
+  /**
+   * An empty module of Jackson, whose provider the JVM resolves on the module path wherever it
+   * resolves Jackson. The Spring Boot starter needs that, because as an automatic module it cannot
+   * require {@code io.quorate.json}.
+   */
+  @SuppressWarnings("serial") // It has no content.
+  public static final class ModuleBinding extends SimpleModule {}
 }
