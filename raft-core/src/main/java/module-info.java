@@ -45,6 +45,7 @@ module io.quorate {
   exports io.quorate.runtime.storage to
       io.quorate.testing;
   exports io.quorate.runtime.worker to
+      io.quorate.json,
       io.quorate.sqlite,
       io.quorate.testing;
   // RaftClient numbers its commands, and sends requests. The structures mark their urgent commands.

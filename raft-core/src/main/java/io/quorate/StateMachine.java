@@ -185,6 +185,11 @@ public interface StateMachine<C, R> {
    *
    * <p>You need not read the stream to its end, and you may close it. The library reads the rest
    * and verifies the checksum. An exception stops the server.
+   *
+   * <p>After a {@code StackOverflowError}, the library calls this method again, on a thread with a
+   * much larger stack. That call must also replace what the first one has left. Only a larger
+   * {@code -Xss} helps if the overflow has hit the initializer of a class, or if the caller of
+   * {@code start} holds this object's monitor.
    */
   default void restore(InputStream in) throws IOException {
     throw new UnsupportedOperationException("this state machine has no restore(InputStream)");

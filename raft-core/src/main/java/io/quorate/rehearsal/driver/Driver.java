@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -64,6 +65,7 @@ public final class Driver {
   /** The state machine of {@code raft-json} that knows its codecs. */
   private static final String TYPED = "io.quorate.json.TypedStateMachine";
 
+  private static final String SECOND_ATTEMPT = "rehearsal-large-stack";
   private static final int CLEANUP_MILLIS = 10_000;
   private static final int BUFFER_BYTES = 1 << 16;
 
@@ -229,7 +231,15 @@ public final class Driver {
       replica.restore(file, offset, place);
       return "";
     } catch (Throwable e) {
-      return describe(e);
+      String failure = describe(e);
+      if (!failure.contains("StackOverflowError")
+          || Thread.currentThread().getName().equals(SECOND_ATTEMPT)) {
+        return failure;
+      }
+      // A server does the same with a class that an earlier release lacks.
+      var again = new FutureTask<>(() -> restore(slot, file, offset, place));
+      new Thread(null, again, SECOND_ATTEMPT, 256 << 20).start();
+      return again.get();
     }
   }
 

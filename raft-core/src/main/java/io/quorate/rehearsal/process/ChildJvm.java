@@ -5,6 +5,7 @@ import io.quorate.rehearsal.driver.Driver;
 import io.quorate.rehearsal.driver.Pulse;
 import io.quorate.rehearsal.driver.Request;
 import io.quorate.rehearsal.driver.Slot;
+import io.quorate.runtime.worker.StackSize;
 import io.quorate.text.Printable;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -109,6 +110,7 @@ final class ChildJvm implements AutoCloseable {
         bin.resolve("java").toString(),
         // A JVM that is killed leaves its file with counters behind.
         "-XX:-UsePerfData",
+        "-Xss" + StackSize.OF_STATE_MACHINES,
         "-Djava.io.tmpdir=" + Files.createDirectory(home.resolve("work"))));
     command.addAll(launch.options());
     command.addAll(List.of("@" + arguments, Driver.class.getName()));

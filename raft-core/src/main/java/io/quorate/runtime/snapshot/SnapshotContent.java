@@ -8,6 +8,7 @@ import io.quorate.model.GroupId;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.runtime.durable.AppliedPositions;
 import io.quorate.runtime.durable.StateBatch;
+import io.quorate.runtime.worker.LargeStack;
 import io.quorate.session.SessionTable;
 import io.quorate.spi.SnapshotStore;
 import io.quorate.spi.StoredSnapshot;
@@ -43,13 +44,18 @@ public record SnapshotContent(SnapshotStore store, GroupId group) {
   public SessionTable restore(StateMachine<?, ?> stateMachine, SnapshotMetadata snapshot)
       throws IOException {
     StatePosition position = AppliedPositions.of(group, snapshot);
-    SessionTable sessions;
-    try (InputStream content = open(snapshot, /* needsState= */ true)) {
-      sessions = StoredSessions.read(content);
-      SnapshotInput in = new SnapshotInput(content);
-      stateMachine.restore(in, position);
-      in.finish();
-    }
+    LargeStack.Read<SessionTable> read = () -> {
+      try (InputStream content = open(snapshot, /* needsState= */ true)) {
+        SessionTable stored = StoredSessions.read(content);
+        SnapshotInput in = new SnapshotInput(content);
+        stateMachine.restore(in, position);
+        in.finish();
+        return stored;
+      }
+    };
+    // On another thread, a synchronized restore would wait for this one for ever.
+    SessionTable sessions =
+        Thread.holdsLock(stateMachine) ? read.run() : LargeStack.repeatOnOverflow(read);
     // The copy may lack the position, or have that of the cluster from which a backup comes.
     if (stateMachine instanceof DurableStateMachine<?, ?> durable) {
       StateBatch.storePosition(durable, position);

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
 import io.quorate.StateMachine.Capture;
 import io.quorate.json.JsonSharing;
 import io.quorate.json.format.ImageComparison.Difference;
+import io.quorate.runtime.worker.LargeStack;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -59,13 +60,13 @@ public final class CheckedSnapshots<S> {
     byte[] bytes = write(json.writer(), state);
     onJson.accept(bytes);
     Object image = json.image(state, sharing, hasDigest);
-    return out -> {
+    return out -> out.write(LargeStack.repeatOnOverflow(() -> {
       Difference difference = compare(image, json.image(read(bytes), sharing, hasDigest));
       if (difference != null) {
         throw new IllegalStateException(difference.text());
       }
-      out.write(bytes);
-    };
+      return bytes;
+    }));
   }
 
   /**

@@ -7,6 +7,7 @@ import io.quorate.Entry;
 import io.quorate.StateMachine;
 import io.quorate.StatePosition;
 import io.quorate.runtime.apply.Timers;
+import io.quorate.runtime.worker.LargeStack;
 import java.io.ByteArrayInputStream;
 import java.io.Closeable;
 import java.io.IOException;
@@ -84,7 +85,10 @@ final class Specimen<C, R> implements Closeable {
   }
 
   void restore(byte[] snapshot, StatePosition position) throws Exception {
-    machine.restore(new ByteArrayInputStream(snapshot), position);
+    LargeStack.repeatOnOverflow(() -> {
+      machine.restore(new ByteArrayInputStream(snapshot), position);
+      return machine;
+    });
     endBatch(position);
   }
 
