@@ -30,6 +30,12 @@
       <artifactId>raft-transport-netty</artifactId>
       <optional>true</optional>
     </dependency>
+    <!-- Only the tests of a TypedService use it. -->
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>raft-testing</artifactId>
+      <optional>true</optional>
+    </dependency>
     <!-- Jackson 2 runs beside Jackson 3. So an upgrade of Spring Boot keeps the stored format. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
@@ -52,11 +58,6 @@
       <version>${jackson.version}</version>
     </dependency>
 
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>raft-testing</artifactId>
-      <scope>test</scope>
-    </dependency>
     <!-- The twin of the reader of class files. -->
     <dependency>
       <groupId>org.ow2.asm</groupId>

@@ -10,6 +10,7 @@ module io.quorate.json {
   requires com.fasterxml.jackson.datatype.jdk8;
   requires com.fasterxml.jackson.datatype.jsr310;
   requires com.fasterxml.jackson.module.paramnames;
+  requires static io.quorate.testing;
   requires static io.quorate.transport.netty;
   requires org.slf4j;
 

@@ -6,6 +6,7 @@ import org.jspecify.annotations.NullMarked;
  * at {@code io.quorate.testing.TestCluster}.
  */
 @NullMarked
+@SuppressWarnings("module") // The module io.quorate.json is compiled after this one.
 module io.quorate.testing {
   requires transitive io.quorate;
   requires jdk.management;
@@ -14,4 +15,6 @@ module io.quorate.testing {
   exports io.quorate.testing.contract;
   exports io.quorate.testing.history;
   exports io.quorate.testing.misbehaviour;
+  exports io.quorate.testing.state to
+      io.quorate.json;
 }

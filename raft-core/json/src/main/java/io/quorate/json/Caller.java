@@ -3,8 +3,11 @@ package io.quorate.json;
 
 import static java.util.Objects.requireNonNull;
 
+import io.quorate.Applied;
+import io.quorate.Leadership;
 import io.quorate.RaftNode;
 import io.quorate.ReadConsistency;
+import io.quorate.model.Bytes;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -25,8 +28,18 @@ public final class Caller<S> {
   private final TypedService<S> service;
   private final Route<S> route;
   private final @Nullable Duration timeout;
+  private final @Nullable Leadership<TypedCommand<S, ?>, Bytes> leadership;
 
-  Caller(TypedService<S> service, Route<S> route, @Nullable Duration timeout) {
+  Caller(TypedService<S> service, Route<S> route) {
+    this(service, route, null, null);
+  }
+
+  private Caller(
+      TypedService<S> service,
+      Route<S> route,
+      @Nullable Duration timeout,
+      @Nullable Leadership<TypedCommand<S, ?>, Bytes> leadership) {
+    this.leadership = leadership;
     this.service = service;
     this.route = route;
     this.timeout = timeout;
@@ -37,7 +50,15 @@ public final class Caller<S> {
     if (timeout.isNegative() || timeout.isZero()) {
       throw new IllegalArgumentException("the timeout must be positive, not " + timeout);
     }
-    return new Caller<>(service, route, timeout);
+    return new Caller<>(service, route, timeout, leadership);
+  }
+
+  /**
+   * Returns a caller for a leader service, whose commands only this leadership can append; see
+   * {@link Leadership#propose(Object)}. It has no {@link #callOnce}.
+   */
+  public Caller<S> withLeadership(Leadership<TypedCommand<S, ?>, Bytes> leadership) {
+    return new Caller<>(service, route, timeout, requireNonNull(leadership, "leadership"));
   }
 
   /** Applies a command; see {@link RaftNode#propose(Object)} and {@link TypedService#resultOf}. */
@@ -56,9 +77,16 @@ public final class Caller<S> {
 
   private <R extends @Nullable Object> CompletableFuture<R> propose(
       @Nullable String key, TypedCommand<S, R> command) {
-    return decoded(
-        route.propose(key, command, timeout),
-        applied -> service.resultOf(command, applied.result()));
+    return decoded(send(key, command), applied -> service.resultOf(command, applied.result()));
+  }
+
+  private CompletableFuture<Applied<Bytes>> send(@Nullable String key, TypedCommand<S, ?> command) {
+    if (leadership == null) {
+      return route.propose(key, command, timeout);
+    } else if (key != null) {
+      throw new UnsupportedOperationException("a command of a leadership has no idempotency key");
+    }
+    return timeout == null ? leadership.propose(command) : leadership.propose(command, timeout);
   }
 
   /** Answers a query with a linearizable read. */

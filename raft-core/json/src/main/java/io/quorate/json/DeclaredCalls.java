@@ -6,16 +6,22 @@ import static java.util.Objects.requireNonNull;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.quorate.Codec;
+import io.quorate.json.format.FormatLog;
 import io.quorate.json.format.Frontend;
 import io.quorate.json.format.StoredJson;
+import io.quorate.json.format.Variants;
 import io.quorate.json.format.VersionMarks;
 import io.quorate.model.Bytes;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The records of a service's commands, or those of its queries, with the formats of their results.
@@ -37,6 +43,9 @@ final class DeclaredCalls<T> {
   final StoredJson<T> json;
   private final Class<?> kind;
   private final Map<Class<?>, Replies> replies = new HashMap<>();
+
+  /** The fields whose boxed 0 or false has been examined once. */
+  private final Set<String> warnedBoxes = ConcurrentHashMap.newKeySet();
 
   /** The highest mark of the records, without their results. */
   private final int marked;
@@ -70,7 +79,12 @@ final class DeclaredCalls<T> {
     } else if (type.isSealed() && type.isInterface()) {
       return Stream.of(type.getPermittedSubclasses()).flatMap(DeclaredCalls::recordsOf);
     }
-    throw new IllegalArgumentException(type.getName() + " must be a record or a sealed interface");
+    boolean isKotlin = Stream.of(type.getAnnotations())
+        .anyMatch(each -> each.annotationType().getName().equals("kotlin.Metadata"));
+    throw new IllegalArgumentException(type.getName() + " must be a record or a sealed interface"
+        + (isKotlin
+            ? ". In Kotlin, use a data class with @JvmRecord and at least one property."
+            : ""));
   }
 
   private Function<TypeFactory, JavaType> argument(Class<?> type, int index) {
@@ -96,6 +110,13 @@ final class DeclaredCalls<T> {
     return found;
   }
 
+  /** Returns the type of a record's result, or null if the record is not declared. */
+  @Nullable
+  JavaType resultTypeOf(Class<?> record) {
+    Replies found = replies.get(record);
+    return found == null ? null : found.json.type();
+  }
+
   /** Throws if a record uses something that the cluster's version lacks. */
   void requireSupport(T call, int version) {
     VersionMarks used = marked > version ? json.marksOf(call) : null;
@@ -108,18 +129,34 @@ final class DeclaredCalls<T> {
 
   /** Returns the codec of a release that supports this version. */
   Codec<T> codec(int supported) {
-    Codec<T> plain = json.codec();
+    // The bytes of a command are stored, and a retry with a key must repeat them.
+    boolean keepsBoxes = kind == TypedQuery.class && marked > 1;
+    Codec<T> plain = (keepsBoxes ? json.with(Variants.keepingBoxedValues()) : json).codec();
     return Codec.of(
         call -> {
           Replies unused = repliesOf(call);
           Bytes bytes = plain.encode(call);
-          // A new server looks for marks in its copy, where a field of the type Object has none.
-          int needed = marked > 1 && json.marksOf(call).version() > 1
-              ? json.marksOf(plain.decode(bytes)).version()
-              : 1;
+          int needed = marked > 1 ? neededBy(call, () -> plain.decode(bytes)) : 1;
           return needed > 1 ? Bytes.utf8("v" + needed + ":" + bytes.toUtf8()) : bytes;
         },
         bytes -> requireNonNull(plain.decode(withoutPrefix(bytes, supported)), "null is no call"));
+  }
+
+  /** Returns the version that a call needs, and warns if its copy lacks a boxed 0 or false. */
+  private int neededBy(T call, Supplier<T> copy) {
+    VersionMarks sent = json.marksOf(call);
+    if (sent.version() == 1 && warnedBoxes.containsAll(sent.omittedBoxes())) {
+      return 1;
+    }
+    // A new server looks for marks in its copy, where a field of the type Object has none.
+    VersionMarks arrived = json.marksOf(copy.get());
+    for (String box : sent.omittedBoxes()) {
+      if (warnedBoxes.add(box) && !arrived.omittedBoxes().contains(box)) {
+        FormatLog.warn(box + " has @Since, so its 0 or false arrives as null. If that makes a"
+            + " difference, declare an Optional.");
+      }
+    }
+    return arrived.version();
   }
 
   private static Bytes withoutPrefix(Bytes bytes, int supported) {

@@ -6,6 +6,7 @@ import io.quorate.json.format.FormatLog;
 import io.quorate.json.format.StoredJson;
 import io.quorate.json.format.VersionMarks;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,13 @@ final class MistakeCheck<S> {
   private final int supported;
   private @Nullable Consumer<String> mistakes;
   private long budgetBytes = FIRST_BUDGET_BYTES;
+
+  /** Gets each query of a test, with {@link #lastIndex}. */
+  @Nullable
+  BiConsumer<Long, Object> queries;
+
+  /** Index of the last command. */
+  long lastIndex;
 
   /** The mistake of a setup, which runs before the test tools know the state machine. */
   private @Nullable String ofSetup;
@@ -48,6 +56,22 @@ final class MistakeCheck<S> {
           + " restored server differs from the others. withSetup may set only transient fields.";
       FormatLog.warn(ofSetup);
       Optional.ofNullable(mistakes).ifPresent(this::reportTo);
+    }
+  }
+
+  /** In a test, returns a query as it arrives from a remote client, if the service has any. */
+  TypedQuery<S, ?> asSent(TypedQuery<S, ?> query, TypedService<S> service) {
+    if (queries != null) {
+      queries.accept(lastIndex, query);
+    }
+    try {
+      var codec = service.remoteQuery.question();
+      return mistakes != null && service.settings.hasClients
+          ? codec.decode(codec.encode(query))
+          : query;
+    } catch (RuntimeException e) {
+      report(query, "cannot reach a server from a remote client: " + e.getMessage());
+      return query;
     }
   }
 

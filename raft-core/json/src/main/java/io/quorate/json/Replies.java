@@ -22,17 +22,16 @@ final class Replies {
 
   private static final Bytes REFUSAL = Bytes.utf8("!");
 
-  private final JavaType type;
+  final StoredJson<@Nullable Object> json;
   private final Codec<@Nullable Object> codec;
 
   Replies(Function<TypeFactory, JavaType> type) {
-    StoredJson<@Nullable Object> json = new StoredJson<>(type, Frontend.PLAIN);
-    this.type = json.type();
+    json = new StoredJson<>(type, Frontend.PLAIN);
     codec = json.resultCodec();
   }
 
   int version() {
-    return VersionMarks.declaredBy(type).version();
+    return VersionMarks.declaredBy(json.type()).version();
   }
 
   static Bytes of(RefusedException refusal) {

@@ -17,6 +17,7 @@ import io.quorate.model.Bytes;
 import io.quorate.transport.netty.RaftClient;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -55,6 +56,8 @@ import org.jspecify.annotations.Nullable;
  * @param <S> type of the state
  */
 public final class TypedService<S> {
+  private static final int DEFAULT_KEYS = 100_000;
+
   final Supplier<S> empty;
   final StoredJson<S> state;
   final DeclaredCalls<TypedCommand<S, ?>> commands;
@@ -65,6 +68,7 @@ public final class TypedService<S> {
   final Query<TypedQuery<S, ?>, Bytes> remoteQuery;
 
   private final Codec<TypedCommand<S, ?>> commandCodec;
+  private final AtomicBoolean isExamined = new AtomicBoolean();
 
   /** What the {@code with} methods set. Nothing changes it once a service has it. */
   static final class Settings<S> {
@@ -73,6 +77,8 @@ public final class TypedService<S> {
 
     @Nullable
     Duration keepKeys;
+
+    int maxKeys;
 
     JsonSharing sharing = JsonSharing.WARN;
     Function<S, @Nullable Instant> nextDeadline = state -> null;
@@ -86,6 +92,7 @@ public final class TypedService<S> {
       copy.version = version;
       copy.hasClients = hasClients;
       copy.keepKeys = keepKeys;
+      copy.maxKeys = maxKeys;
       copy.sharing = sharing;
       copy.nextDeadline = nextDeadline;
       copy.onTime = onTime;
@@ -168,9 +175,20 @@ public final class TypedService<S> {
     });
   }
 
-  /** Switches on {@link Caller#callOnce}; see {@link RaftNode.Builder#keys(Codec, Duration)}. */
+  /** Switches on {@link Caller#callOnce}, with up to 100,000 keys. */
   public TypedService<S> withIdempotencyKeys(Duration keep) {
-    return with(copy -> copy.keepKeys = requireNonNull(keep, "keep"));
+    return withIdempotencyKeys(keep, DEFAULT_KEYS);
+  }
+
+  /**
+   * Switches on {@link Caller#callOnce}. On average, the service takes at most {@code maxKeys /
+   * keep} commands with new keys; see {@link RaftNode.Builder#keys(Codec, Duration, int)}.
+   */
+  public TypedService<S> withIdempotencyKeys(Duration keep, int maxKeys) {
+    return with(copy -> {
+      copy.keepKeys = requireNonNull(keep, "keep");
+      copy.maxKeys = maxKeys;
+    });
   }
 
   /**
@@ -201,11 +219,15 @@ public final class TypedService<S> {
   }
 
   /**
-   * Returns a state machine with an empty state, for one start of one server.
+   * Returns a state machine with an empty state, for one start of one server. The first call warns
+   * of the declared types that JSON cannot store, which do no harm while their fields are empty.
    *
    * @throws IllegalArgumentException if JSON cannot restore the empty state
    */
   public TypedStateMachine<S> newStateMachine() {
+    if (!isExamined.getAndSet(true)) {
+      ServiceFormat.warnOfProblems(this);
+    }
     return new TypedStateMachine<>(this);
   }
 
@@ -218,7 +240,7 @@ public final class TypedService<S> {
   /** Returns a caller that uses a client from {@link #clientBuilder}. You close the client. */
   @SuppressWarnings("exports")
   public Caller<S> caller(RaftClient<TypedCommand<S, ?>, Bytes> client) {
-    return new Caller<>(this, new Route.Remote<>(requireNonNull(client), remoteQuery), null);
+    return new Caller<>(this, new Route.Remote<>(requireNonNull(client), remoteQuery));
   }
 
   /**
@@ -235,8 +257,8 @@ public final class TypedService<S> {
   }
 
   /**
-   * Returns the result of a command that was proposed without a {@link Caller}, such as by a leader
-   * service.
+   * Returns the result of a command that was proposed without a {@link Caller}, such as through the
+   * node itself.
    *
    * @throws RefusedException if the command was refused
    * @throws OutcomeUnknownException that {@linkplain OutcomeUnknownException#isHandled is handled},

@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +40,7 @@ public final class TypedStateMachine<S>
   private final TypedService<S> service;
   private final StoredState<S> stored;
   private final PacedDigest<S> digest;
-  private final MistakeCheck<S> check;
+  final MistakeCheck<S> check;
   private final UndoJournal<S> journal;
   private final Undo<S> undo;
 
@@ -89,7 +88,7 @@ public final class TypedStateMachine<S>
       RaftNode.Builder<TypedCommand<S, ?>, Bytes> node) {
     digest.pace();
     if (service.settings.keepKeys != null) {
-      node.keys(Codec.bytes(), service.settings.keepKeys);
+      node.keys(Codec.bytes(), service.settings.keepKeys, service.settings.maxKeys);
     }
     if (service.settings.hasClients) {
       node.clients(Codec.bytes());
@@ -100,12 +99,19 @@ public final class TypedStateMachine<S>
 
   /** Returns a caller that uses a node, which must be the node of this very state machine. */
   public Caller<S> caller(RaftNode<TypedCommand<S, ?>, Bytes> node) {
-    return new Caller<>(service, new Route.Local<>(requireNonNull(node, "node"), this), null);
+    return new Caller<>(service, new Route.Local<>(requireNonNull(node, "node"), this));
   }
 
-  /** The test tools call this method by reflection. */
-  void reportMistakesTo(Consumer<String> mistakes) {
-    check.reportTo(mistakes);
+  S state() {
+    return state;
+  }
+
+  /** Continues with a state that has just been read. */
+  void replace(S restored) {
+    digest.onRestored();
+    journal.clear();
+    state = restored;
+    setUp();
   }
 
   @Override
@@ -119,6 +125,7 @@ public final class TypedStateMachine<S>
     Replies replies = service.commands.repliesOf(command);
     service.commands.requireSupport(command, entry.version());
     digest.onChange(entry.time());
+    check.lastIndex = entry.index();
     long before = check.before(state);
     CommandContext context = CommandContext.of(entry.index(), entry.time(), entry.version());
     journal.begin(state, command, context);
@@ -160,7 +167,8 @@ public final class TypedStateMachine<S>
     return reply(query, /* isWatch= */ true);
   }
 
-  private Optional<Bytes> reply(TypedQuery<S, ?> query, boolean isWatch) {
+  private Optional<Bytes> reply(TypedQuery<S, ?> asked, boolean isWatch) {
+    TypedQuery<S, ?> query = check.asSent(asked, service);
     long before = check.before(state);
     try {
       Object result = query.answer(state);
@@ -230,9 +238,8 @@ public final class TypedStateMachine<S>
 
   @Override
   public void restore(InputStream in) throws IOException {
-    digest.onRestored();
-    journal.clear();
+    journal.clear(); // The heap need not hold it beside the new state.
     stored.restore(in, restored -> state = restored);
-    setUp();
+    replace(state);
   }
 }

@@ -180,7 +180,7 @@ class SinceTest {
   void theTestToolsReportANewPartOfTheStateThatIsUsedEarly() {
     List<String> mistakes = new ArrayList<>();
     var machine = SERVICE.newStateMachine();
-    machine.reportMistakesTo(mistakes::add);
+    machine.check.reportTo(mistakes::add);
     machine.apply(at(2, new Note()));
     assertThat(mistakes).isEmpty();
     machine.apply(at(1, new Note()));

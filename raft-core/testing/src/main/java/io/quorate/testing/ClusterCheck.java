@@ -71,6 +71,7 @@ final class ClusterCheck<C, R, S extends StateMachine<C, R>> {
       if (!canReplay) {
         check.note("the replay and the snapshots of a state on disk need TestCluster.startOnDisk");
       } else {
+        check.requireJsonSnapshot();
         check.replay(commands);
         check.replayFailed(commands, failedCommands());
         check.restoreFrom(
@@ -86,6 +87,7 @@ final class ClusterCheck<C, R, S extends StateMachine<C, R>> {
       if (canReplay && !commands.isEmpty()) {
         replayInNextSecond(commands, machine);
       }
+      check.replayTyped(commands, servers.checks().queries);
       List<NodeId> running = servers.statuses().stream().map(RaftStatus::self).toList();
       for (NodeId id : status.configuration().members()) {
         if (running.contains(id)) {

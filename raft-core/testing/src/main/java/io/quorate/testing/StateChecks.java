@@ -9,9 +9,11 @@ import io.quorate.testing.simulation.machine.JsonStateProbe;
 import io.quorate.testing.state.JsonStateMachines;
 import io.quorate.text.SafeLogger;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class StateChecks {
   private static final SafeLogger LOG = SafeLogger.of(TestCluster.class);
+  private static final int MAX_QUERIES = 10_000;
 
   private static final class Monitored {
     final RaftNode<?, ?> node;
@@ -39,11 +42,20 @@ final class StateChecks {
   private final Map<NodeId, Monitored> servers = new TreeMap<>();
   private @Nullable AssertionError first;
 
+  /** The typed queries of the test, by the index of the last command before them. */
+  final Map<Long, Set<Object>> queries = new TreeMap<>();
+
+  private int queryCount;
+
   void onStarted(RaftNode<?, ?> node, StateMachine<?, ?> machine) {
-    JsonStateMachines.reportMistakes(machine, mistake -> {
-      if (first == null) {
-        first = new AssertionError(mistake);
-      }
+    JsonStateMachines.probeOf(machine).ifPresent(typed -> {
+      typed.reportMistakes(mistake -> first = first == null ? new AssertionError(mistake) : first);
+      typed.reportQueries((index, query) -> {
+        if (queryCount < MAX_QUERIES
+            && queries.computeIfAbsent(index, any -> new LinkedHashSet<>()).add(query)) {
+          queryCount++;
+        }
+      });
     });
     JsonStateProbe.of(machine)
         .ifPresent(probe -> servers.put(node.id(), new Monitored(node, probe)));

@@ -21,8 +21,8 @@ final class Ledger {
       .withIdempotencyKeys(Duration.ofHours(1))
       .withRemoteClients();
 
-  final TreeMap<String, Long> accounts = new TreeMap<>();
-  final TreeMap<Instant, List<Held>> holds = new TreeMap<>();
+  TreeMap<String, Long> accounts = new TreeMap<>();
+  TreeMap<Instant, List<Held>> holds = new TreeMap<>();
 
   record Held(String account, long cents) {}
 

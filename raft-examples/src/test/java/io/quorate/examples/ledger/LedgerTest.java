@@ -11,18 +11,21 @@ import io.quorate.examples.ledger.Ledger.Hold;
 import io.quorate.examples.ledger.Ledger.Moved;
 import io.quorate.examples.ledger.Ledger.Open;
 import io.quorate.examples.ledger.Ledger.Transfer;
+import io.quorate.json.Caller;
 import io.quorate.json.TypedCommand;
 import io.quorate.json.TypedStateMachine;
+import io.quorate.json.TypedTests;
 import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
 import io.quorate.testing.Simulation;
-import io.quorate.testing.TestCluster;
 import io.quorate.testing.Workload;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The code of the guide. {@code -Dledger.seeds=100} runs a longer simulation. */
 class LedgerTest {
@@ -31,11 +34,8 @@ class LedgerTest {
 
   @Test
   void aHoldExpires() {
-    var service = Ledger.SERVICE;
-    try (var cluster = TestCluster.start(3, 42, service::newStateMachine, service.commandCodec())) {
-      cluster.keys(Codec.bytes(), Duration.ofHours(1)); // only for callOnce
-      NodeId id = cluster.leader();
-      var bank = cluster.stateMachine(id).caller(cluster.node(id));
+    try (var cluster = TypedTests.start(3, 42, Ledger.SERVICE)) {
+      Caller<Ledger> bank = TypedTests.caller(cluster);
       bank.call(new Open("ann", 100)).join();
       bank.call(new Open("bob", 0)).join();
       bank.call(new Hold("ann", 80, Duration.ofDays(30))).join();
@@ -51,16 +51,27 @@ class LedgerTest {
   }
 
   @Test
+  void theFormatIsThatOfTheLastRelease() {
+    TypedTests.checkFormat(Ledger.SERVICE, Path.of("src/test/resources/ledger.format"));
+  }
+
+  @Test
+  void theSecondReleaseIsSafe(@TempDir Path directory) throws Exception {
+    TypedTests.checkFormat(
+        LedgerRelease.second(directory).service(), Path.of("src/test/resources/ledger.format"));
+  }
+
+  @Test
   void anIndexSurvivesARestore() {
     var service = Staff.service(new Staff.Settings(10));
-    try (var cluster = TestCluster.start(1, 42, service::newStateMachine, service.commandCodec())) {
+    try (var cluster = TypedTests.start(1, 42, service)) {
       NodeId id = cluster.leader();
       cluster.propose(new Staff.Hire(new Staff.Person("ann", "sales")));
       cluster.await(cluster.node(id).snapshot());
       cluster.crash(id);
       cluster.restart(id);
       cluster.propose(new Staff.Hire(new Staff.Person("bob", "sales")));
-      var staff = cluster.stateMachine(id).caller(cluster.node(id));
+      var staff = TypedTests.caller(cluster);
       assertThat(staff.query(new Staff.Team("sales")).join()).containsExactly("ann", "bob");
       assertThat(cluster.checkStateMachine()).isEmpty();
     }

@@ -26,6 +26,9 @@ public final class CheckedSnapshots<S> {
   private static final String REMEDY =
       "Store only the types that docs/use/json.md lists, or make the field transient.";
 
+  private static final String NULL_KEY =
+      "A map has the key null, which JSON lacks. Remove that entry with a command, and refuse null in validate().";
+
   /** A recursive type has paths without number. {@link JsonSharing#WARN} states this limit. */
   private static final int MAX_REPORTED_PATHS = 10;
 
@@ -61,9 +64,9 @@ public final class CheckedSnapshots<S> {
     onJson.accept(bytes);
     Object image = json.image(state, sharing, hasDigest);
     return out -> out.write(LargeStack.repeatOnOverflow(() -> {
-      Difference difference = compare(image, json.image(read(bytes), sharing, hasDigest));
-      if (difference != null) {
-        throw new IllegalStateException(difference.text());
+      Object copy = json.image(read(bytes), sharing, hasDigest);
+      if (compare(image, copy) != null) {
+        throw new IllegalStateException(new ImageComparison(sharing, path -> {}).all(image, copy));
       }
       return bytes;
     }));
@@ -168,7 +171,15 @@ public final class CheckedSnapshots<S> {
         return Layout.howToOpen(type);
       }
     }
-    return "the state cannot be written. " + REMEDY + " " + failure;
+    return "the state cannot be written. "
+        + (failure.getOriginalMessage().startsWith("Null key") ? NULL_KEY : remedy()) + " "
+        + failure;
+  }
+
+  private String remedy() {
+    FormatWalk walk = new FormatWalk(json, record -> null);
+    walk.describe(json.type(), "state");
+    return walk.problems().isEmpty() ? REMEDY : String.join(" ", walk.problems());
   }
 
   private static String text(TransientContentCheck.Refusal refusal) {
@@ -179,7 +190,8 @@ public final class CheckedSnapshots<S> {
     try {
       return json.read(bytes);
     } catch (IOException e) {
-      throw new IllegalStateException("a restore could not read the state. " + REMEDY + " " + e, e);
+      throw new IllegalStateException(
+          "a restore could not read the state. " + remedy() + " " + e, e);
     }
   }
 }

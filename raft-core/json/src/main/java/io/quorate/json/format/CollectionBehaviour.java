@@ -172,6 +172,11 @@ record CollectionBehaviour(
     return !Objects.equals(first, clone.keySet().iterator().next());
   }
 
+  static boolean hasComparator(Object value) {
+    Comparator<?> comparator = comparatorOf(value);
+    return comparator != null && !Comparator.naturalOrder().equals(comparator);
+  }
+
   private static @Nullable Comparator<?> comparatorOf(Object value) {
     if (value instanceof SortedSet<?> set) {
       return set.comparator();

@@ -72,7 +72,7 @@ final class DeclaredType {
   }
 
   DeclaredType ofField(Class<?> actual, Field field) {
-    JavaType owner = specialized(actual).findSuperType(field.getDeclaringClass());
+    JavaType owner = specialized(mapper, type, actual).findSuperType(field.getDeclaringClass());
     return of(
         mapper.getTypeFactory().resolveMemberType(field.getGenericType(), owner.getBindings()));
   }
@@ -87,7 +87,7 @@ final class DeclaredType {
     return of(found == null ? TypeFactory.unknownType() : found.containedTypeOrUnknown(index));
   }
 
-  private JavaType specialized(Class<?> actual) {
+  static JavaType specialized(ObjectMapper mapper, JavaType type, Class<?> actual) {
     try {
       return mapper.getTypeFactory().constructSpecializedType(type, actual, true);
     } catch (IllegalArgumentException noSubtype) {

@@ -10,7 +10,6 @@ import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.SerializationConfig;
 import com.fasterxml.jackson.databind.deser.DeserializationProblemHandler;
 import com.fasterxml.jackson.databind.introspect.Annotated;
-import com.fasterxml.jackson.databind.introspect.AnnotatedConstructor;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.AnnotationMap;
 import com.fasterxml.jackson.databind.module.SimpleModule;
@@ -142,24 +141,33 @@ final class DefaultValueFields extends DeserializationProblemHandler {
     @Override
     public List<BeanPropertyWriter> changeProperties(
         SerializationConfig config, BeanDescription bean, List<BeanPropertyWriter> fields) {
-      AnnotatedConstructor constructor = bean.findDefaultConstructor();
-      if (constructor == null
-          || bean.isRecordType()
-          || Modifier.isAbstract(bean.getBeanClass().getModifiers())) {
-        return fields;
-      }
       for (BeanPropertyWriter field : fields) {
-        if (!isOmitted(field.getMember())) {
-          continue;
-        }
-        field.getMember().fixAccess(true);
-        if (!isUnused(field.getMember().getValue(bean.instantiateBean(true)))) {
-          String mark = field.getMember().hasAnnotation(Since.class) ? "@Since" : "@OmitIfUnused";
-          throw new IllegalArgumentException(field.getMember().getFullName() + " has " + mark
-              + ", so it must start as null, 0, false or empty");
+        String wrong = wrongInitializer(bean, field.getMember());
+        if (wrong != null) {
+          throw new IllegalArgumentException(wrong);
         }
       }
       return fields;
     }
+  }
+
+  /** Returns why the first value of a field does not fit its mark, or null. */
+  static @Nullable String wrongInitializer(BeanDescription bean, AnnotatedMember field) {
+    if (!isOmitted(field)
+        || bean.findDefaultConstructor() == null
+        || bean.isRecordType()
+        || Modifier.isAbstract(bean.getBeanClass().getModifiers())) {
+      return null;
+    }
+    field.fixAccess(true);
+    String mark = field.hasAnnotation(Since.class) ? "@Since" : "@OmitIfUnused";
+    return isUnused(field.getValue(bean.instantiateBean(true)))
+        ? null
+        : field.getFullName() + " has " + mark + ", so it must start as null, 0, false or empty";
+  }
+
+  /** Returns whether a type has a 0 or a false beside its null. */
+  static boolean isBox(Class<?> type) {
+    return type == Boolean.class || type == Character.class || Number.class.isAssignableFrom(type);
   }
 }

@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.json.format;
 
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import io.quorate.Codec.Conversion;
 import java.io.File;
 import java.math.BigDecimal;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -22,10 +25,14 @@ import org.slf4j.LoggerFactory;
  * reads the JSON and counts the classes at each place of the copy.
  */
 final class EncodeCheck {
-  private static final String DECIMAL = "a BigDecimal comes back as another class, such as a"
-      + " rounded Double. Declare it as a BigDecimal.";
-  private static final String RELATIVE = "a relative path comes back absolute, with the working"
-      + " directory of the process that has encoded it. Store it as a String.";
+  private static final Map<Class<?>, String> WARNINGS = Map.of(
+      BigDecimal.class,
+      "a BigDecimal comes back as another class, such as a rounded Double. Declare it as a BigDecimal.",
+      RelativePath.class,
+      "a relative path comes back absolute, with the working directory of the process that has"
+          + " encoded it. Store it as a String.",
+      Comparator.class,
+      "a sorted collection loses its comparator. Declare a List or a LinkedHashMap to keep the order.");
 
   /** Stands for a relative {@code Path} or {@code File} among the counted classes. */
   private interface RelativePath {}
@@ -39,9 +46,15 @@ final class EncodeCheck {
   /** The places that the log has named. They are fields, so the classes bound their number. */
   private final Set<Suspect> reported = ConcurrentHashMap.newKeySet();
 
-  private record Suspect(Class<?> type, String place) {
+  /**
+   * An object that may come back changed.
+   *
+   * @param value the object, if its class stays but its content may be lost
+   */
+  private record Suspect(
+      Class<?> type, String place, @Nullable Object value) {
     boolean isSubclass() {
-      return type != BigDecimal.class && type != RelativePath.class;
+      return value == null && !WARNINGS.containsKey(type);
     }
   }
 
@@ -74,8 +87,8 @@ final class EncodeCheck {
       if (Subclasses.hasDataInTarget(each, frontend)) {
         throw new IllegalArgumentException(
             text(place, "a proxy keeps its data in its target. Encode that target instead."));
-      } else if (mayChange(each, declared)) {
-        suspects.add(new Suspect(countedClass(each), place));
+      } else if (mayChange(each, declared) || mayLoseContent(each, declared)) {
+        suspects.add(suspectOf(each, declared, place));
       }
     });
     // At a generic place, the same subclass may come back as another superclass next time.
@@ -87,6 +100,7 @@ final class EncodeCheck {
 
   private static boolean mayChange(Object value, JavaType declared) {
     return isRelative(value)
+        || (CollectionBehaviour.hasComparator(value) && TypeRules.isSorted(declared))
         || ((value instanceof BigDecimal || Subclasses.hasConcreteSuperclass(value))
             && !declared.hasRawClass(Subclasses.classWithData(value)));
   }
@@ -96,8 +110,18 @@ final class EncodeCheck {
         || (value instanceof File file && !file.isAbsolute());
   }
 
-  private static Class<?> countedClass(Object value) {
-    return isRelative(value) ? RelativePath.class : Subclasses.classWithData(value);
+  private boolean mayLoseContent(Object value, JavaType declared) {
+    return declared.hasRawClass(value.getClass()) && values.isWrittenByGetters(declared);
+  }
+
+  private Suspect suspectOf(Object value, JavaType declared, String place) {
+    Class<?> type = CollectionBehaviour.hasComparator(value)
+        ? Comparator.class
+        : Subclasses.classWithData(value);
+    return new Suspect(
+        isRelative(value) ? RelativePath.class : type,
+        place,
+        mayLoseContent(value, declared) ? value : null);
   }
 
   private void compareWithCopy(@Nullable Object value, byte[] json, Set<Suspect> suspects) {
@@ -117,8 +141,13 @@ final class EncodeCheck {
       if (gains.getOrDefault(suspect, 0) >= 0) {
         continue;
       }
-      if (!suspect.isSubclass()) {
-        report(suspect, suspect.type == BigDecimal.class ? DECIMAL : RELATIVE);
+      if (suspect.value != null) {
+        throw new IllegalArgumentException(text(
+            suspect.place,
+            "a " + suspect.type.getName()
+                + " loses its content. Use a type that docs/use/json.md lists."));
+      } else if (!suspect.isSubclass()) {
+        report(suspect, requireNonNull(WARNINGS.get(suspect.type)));
       } else {
         gains.forEach((other, gain) -> {
           if (gain > 0 && other.place.equals(suspect.place)) {
@@ -132,8 +161,7 @@ final class EncodeCheck {
   private void count(@Nullable Object value, int step, Map<Suspect, Integer> gains) {
     values.forEach(
         value,
-        (each, type, place) ->
-            gains.merge(new Suspect(countedClass(each), place), step, Integer::sum));
+        (each, type, place) -> gains.merge(suspectOf(each, type, place), step, Integer::sum));
   }
 
   private void checkSubclass(Suspect suspect, Class<?> read) {
@@ -152,10 +180,15 @@ final class EncodeCheck {
   }
 
   private void report(Suspect suspect, String reason) {
-    if (isStrict) {
+    boolean isRefusable = suspect.type != Comparator.class; // All elements arrive.
+    if (isStrict && isRefusable) {
       throw new IllegalArgumentException(text(suspect.place, reason));
     } else if (reported.add(suspect)) {
-      log.warn("JSON changes {}: {} JsonCodec.strict refuses such a value.", suspect.place, reason);
+      log.warn(
+          "JSON changes {}: {}{}",
+          suspect.place,
+          reason,
+          isRefusable ? " JsonCodec.strict refuses such a value." : "");
     }
   }
 

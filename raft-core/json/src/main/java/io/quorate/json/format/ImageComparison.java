@@ -2,6 +2,7 @@
 package io.quorate.json.format;
 
 import io.quorate.json.JsonSharing;
+import io.quorate.json.Since;
 import io.quorate.json.format.CollectionBehaviour.Order;
 import io.quorate.json.format.Layout.Kind;
 import io.quorate.json.format.StateImage.Node;
@@ -13,16 +14,21 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.StringJoiner;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the first difference between the {@link StateImage} of a state and that of its copy. */
 final class ImageComparison {
+  private static final int MAX_DIFFERENCES = 12;
+
   private static final String OTHER_VALUE = "it comes back with another value. Remove an annotation"
       + " or a constructor that changes it, use a type that docs/use/json.md lists, such as Instant,"
       + " or make the field transient.";
@@ -47,10 +53,24 @@ final class ImageComparison {
   /** The hashes of repeated objects, which a graph would otherwise need again for each path. */
   private final IdentityHashMap<@Nullable Node, Integer> hashes = new IdentityHashMap<>();
 
+  /** The paths of the differences that {@link #all} has found already. */
+  private final Set<String> known = new HashSet<>();
+
   /** Creates a comparison that reports the path of each shared value that deserves a warning. */
   ImageComparison(JsonSharing sharing, Consumer<String> onSharedValue) {
     this.sharing = sharing;
     this.onSharedValue = onSharedValue;
+  }
+
+  /** Returns the texts of the first differences, so that one repair can mend all of them. */
+  String all(@Nullable Object live, @Nullable Object copy) {
+    StringJoiner texts = new StringJoiner(" Also, ");
+    Difference next = compare(live, copy);
+    while (next != null && known.size() < MAX_DIFFERENCES && known.add(next.path)) {
+      texts.add(next.text());
+      next = compare(live, copy);
+    }
+    return texts.toString();
   }
 
   @Nullable
@@ -120,7 +140,8 @@ final class ImageComparison {
         + first.getDeclaringClass().getSimpleName()
         + "." + first.getName() + ", and comes back as two objects. Store it once and refer to it"
         + " by a key. If it never changes, make it immutable, for example with List.copyOf in"
-        + " the constructor of a record, or pass JsonSharing.ALLOW to JsonStateMachine.");
+        + " the constructor of a record, or pass JsonSharing.ALLOW to JsonStateMachine. In a typed"
+        + " service, declare an index transient, and rebuild it in withSetup.");
   }
 
   private Difference ofNull(@Nullable Object copy) {
@@ -150,7 +171,8 @@ final class ImageComparison {
     if (live.content() instanceof CollectionBehaviour one
         && copy.content() instanceof CollectionBehaviour other) {
       String loss = one.lossIn(other, copy.layout().declared);
-      if (loss != null) {
+      boolean canGoOn = live.fields().length == copy.fields().length && !known.isEmpty();
+      if (loss != null && !(canGoOn && known.contains(path()))) {
         boolean sorts =
             one.order() == Order.SORTED || PriorityQueue.class.isAssignableFrom(one.type());
         boolean losesSorting = one.order() != other.order()
@@ -189,12 +211,14 @@ final class ImageComparison {
               + " collection into a class of their own.");
         } else if (part.isOmittedIfUnused()
             && (live.fields()[i] == null || copy.fields()[i] == null)) {
-          found = here("@OmitIfUnused stores null, 0 and empty alike. Use only one of them, and let"
-              + " the constructor or the initializer give it to a missing field.");
+          found = here(
+              (part.field().isAnnotationPresent(Since.class) ? "@Since" : "@OmitIfUnused")
+                  + " stores null, 0 and empty alike. Use only one of them, and let the constructor or"
+                  + " the initializer give it to a missing field. To tell 0 from none, use an Optional.");
         }
       }
       steps.removeLast();
-      if (found != null) {
+      if (found != null && !known.contains(found.path)) {
         return found;
       }
     }

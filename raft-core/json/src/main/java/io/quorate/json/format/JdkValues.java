@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TimeZone;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** What is known about the values of the JDK, whose fields reflection cannot read. */
 final class JdkValues {
@@ -47,6 +48,12 @@ final class JdkValues {
    */
   static boolean isImmutable(Class<?> type) {
     return IMMUTABLE.contains(type) || type.getPackageName().equals("java.time");
+  }
+
+  static boolean hasEquals(Class<?> type) {
+    return Stream.of(type.getMethods())
+        .anyMatch(method ->
+            method.getName().equals("equals") && method.getDeclaringClass() != Object.class);
   }
 
   /** Returns the content of a value as a text that is the same on all servers. */

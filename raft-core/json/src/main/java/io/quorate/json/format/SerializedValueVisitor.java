@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * writes, and so does not look behind a serializer of the application.
  */
 final class SerializedValueVisitor {
-  /** Gets each object that is no container, string or enum constant. */
+  /** Gets each object that is no string, enum constant or container without a comparator. */
   interface Visitor {
     /** Visits an object, whose place is a name such as {@code Batch.payments}. */
     void visit(Object value, JavaType declared, String place);
@@ -37,7 +37,7 @@ final class SerializedValueVisitor {
   private record Property(AnnotatedMember member, JavaType type, String place) {}
 
   /** What Jackson writes of a class. An object with an identity may be part of a cycle. */
-  private record Shape(List<Property> properties, boolean hasIdentities) {}
+  private record Shape(List<Property> properties, boolean hasIdentities, boolean isBean) {}
 
   /**
    * Jackson refuses a cycle, but does not see one in the fields of a subclass that it cuts off. So
@@ -64,6 +64,14 @@ final class SerializedValueVisitor {
     new Walk(visitor).visit(value, root, rootName);
   }
 
+  /**
+   * Returns whether JSON has only the getters of this class of the JDK, and equals can judge a
+   * copy.
+   */
+  boolean isWrittenByGetters(JavaType type) {
+    return JdkValues.isOfJdk(type.getRawClass()) && shapeOf(type).isBean;
+  }
+
   private final class Walk {
     private final Visitor visitor;
 
@@ -81,6 +89,9 @@ final class SerializedValueVisitor {
         return;
       }
       depth++;
+      if (CollectionBehaviour.hasComparator(value)) {
+        visitor.visit(value, declared, place);
+      }
       if (value instanceof Map<?, ?> map) {
         for (Map.Entry<?, ?> entry : map.entrySet()) {
           visit(entry.getKey(), orUnknown(declared.getKeyType()), place);
@@ -137,7 +148,14 @@ final class SerializedValueVisitor {
     try {
       writer = mapper.getSerializerProviderInstance().findValueSerializer(type);
     } catch (JsonMappingException | RuntimeException e) {
-      return new Shape(List.of(), false); // Jackson has written the object as its declared class.
+      return new Shape(
+          List.of(), false, false); // Jackson has written the object as its declared class.
+    }
+    if (JdkValues.isOfJdk(type.getRawClass())) {
+      return new Shape(
+          List.of(),
+          false,
+          writer instanceof BeanSerializerBase && JdkValues.hasEquals(type.getRawClass()));
     }
     List<AnnotatedMember> members = new ArrayList<>();
     if (writer instanceof BeanSerializerBase) {
@@ -155,7 +173,7 @@ final class SerializedValueVisitor {
         hasIdentities |= member.hasAnnotation(JsonIdentityInfo.class);
       }
     }
-    return new Shape(List.copyOf(properties), hasIdentities);
+    return new Shape(List.copyOf(properties), hasIdentities, false);
   }
 
   private boolean hasOwnSerializer(AnnotatedMember member) {

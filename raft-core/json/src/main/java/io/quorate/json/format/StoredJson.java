@@ -6,7 +6,9 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.databind.cfg.PackageVersion;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.quorate.Codec;
 import io.quorate.json.JsonSharing;
@@ -19,6 +21,7 @@ import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StoredJson<T> {
   private final Frontend frontend;
+  private final JsonMapper mapper;
   private final JavaType root;
   private final ObjectWriter writer;
   private final ObjectReader reader;
@@ -47,8 +51,22 @@ public final class StoredJson<T> {
    * @param type builds the type with the mapper's factory, because only that knows {@code Optional}
    */
   public StoredJson(Function<TypeFactory, JavaType> type, Frontend frontend) {
-    JsonMapper mapper =
-        Mappers.builder(frontend).addModule(TransientContentCheck.module()).build();
+    this(type, frontend, List.of());
+  }
+
+  private StoredJson(
+      Function<TypeFactory, JavaType> type, Frontend frontend, List<SimpleModule> more) {
+    try {
+      mapper = Mappers.builder(frontend)
+          .addModule(TransientContentCheck.module())
+          .addModules(more)
+          .build();
+    } catch (LinkageError e) {
+      throw new IllegalStateException(
+          "raft-json needs all parts of Jackson 2.18 or later, and has" + " jackson-databind "
+              + PackageVersion.VERSION + ". Import Jackson's BOM.",
+          e);
+    }
     this.frontend = frontend;
     root = type.apply(mapper.getTypeFactory());
     writer = mapper.writerFor(root);
@@ -60,6 +78,15 @@ public final class StoredJson<T> {
   /** Returns the declared type. */
   public JavaType type() {
     return root;
+  }
+
+  /** Returns the form of the same type with one of the {@link Variants}. */
+  public StoredJson<T> with(SimpleModule variant) {
+    return new StoredJson<>(types -> root, frontend, List.of(variant));
+  }
+
+  JsonMapper mapper() {
+    return mapper;
   }
 
   Frontend frontend() {
@@ -155,17 +182,27 @@ public final class StoredJson<T> {
     return measure(state).digest();
   }
 
+  /** Returns a hash of a value that also ignores the order of its lists. */
+  public long digestInAnyOrder(T value) {
+    return walking(() -> ValueDigest.of(declared, value, /* hasOrder= */ false)).digest();
+  }
+
   /** The digest of a state, and a rough size of its JSON. */
   public record Measure(long digest, long bytes) {}
 
   /** Returns the digest of a state together with its size. */
   public Measure measure(T state) {
-    return walking(() -> ValueDigest.of(declared, state));
+    return walking(() -> ValueDigest.of(declared, state, /* hasOrder= */ true));
   }
 
   /** Returns the highest {@code Since} that a value uses. */
   public VersionMarks marksOf(T value) {
-    return walking(() -> VersionMarks.usedBy(declared, value));
+    return marksOf(value, Integer.MAX_VALUE);
+  }
+
+  /** Returns the highest {@code Since} outside the fields that are later than a version. */
+  public VersionMarks marksOf(T value, int version) {
+    return walking(() -> VersionMarks.usedBy(declared, value, version));
   }
 
   @Nullable

@@ -5,6 +5,7 @@ import java.lang.reflect.Array;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Instant;
+import java.time.temporal.Temporal;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -30,6 +31,11 @@ final class ValueDigest {
   private static final long STEP = 0x9e3779b97f4a7c15L;
   private static final int BYTES_PER_VALUE = 7;
 
+  /** What the text of such a value needs beyond {@link #BYTES_PER_VALUE}. */
+  private static final int UUID_BYTES = 32;
+
+  private static final int TIME_BYTES = 20;
+
   /** JSON has only the 0, which a release without the field ignores. */
   private static final List<Object> ZEROS =
       List.of(OptionalInt.of(0), OptionalLong.of(0), OptionalDouble.of(0), OptionalDouble.of(-0.0));
@@ -40,11 +46,15 @@ final class ValueDigest {
   /** A rough size of the JSON of the values so far. */
   private long bytes;
 
-  private ValueDigest() {}
+  private final boolean hasOrder;
+
+  private ValueDigest(boolean hasOrder) {
+    this.hasOrder = hasOrder;
+  }
 
   /** Returns the hash of a state, which is never 0, and its size. */
-  static StoredJson.Measure of(DeclaredType type, @Nullable Object state) {
-    ValueDigest walk = new ValueDigest();
+  static StoredJson.Measure of(DeclaredType type, @Nullable Object state, boolean hasOrder) {
+    ValueDigest walk = new ValueDigest(hasOrder);
     long hash = nonZero(walk.hash(type, state));
     return new StoredJson.Measure(hash, walk.bytes);
   }
@@ -59,6 +69,7 @@ final class ValueDigest {
     } else if (value instanceof Long || value instanceof Integer) {
       return mix(((Number) value).longValue());
     }
+    bytes += value instanceof UUID ? UUID_BYTES : value instanceof Temporal ? TIME_BYTES : 0;
     Layout layout = type.layoutOf(value);
     if (layout.hasIdentity && !enclosing.add(value)) {
       return STEP;
@@ -114,6 +125,9 @@ final class ValueDigest {
   }
 
   private long inOrder(DeclaredType type, Collection<?> elements) {
+    if (!hasOrder) {
+      return inAnyOrder(type, elements);
+    }
     long hash = 0;
     for (Object element : elements) {
       hash = pair(hash, hash(type, element));

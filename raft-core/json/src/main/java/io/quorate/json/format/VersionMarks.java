@@ -23,6 +23,11 @@ public final class VersionMarks {
   private int version = 1;
   private @Nullable AnnotatedElement marked;
 
+  /** A value's fields with a later mark are not searched. */
+  private int latestField;
+
+  private final Set<String> boxes = new HashSet<>();
+
   private VersionMarks() {}
 
   /**
@@ -36,8 +41,9 @@ public final class VersionMarks {
     return marks;
   }
 
-  static VersionMarks usedBy(DeclaredType type, @Nullable Object value) {
+  static VersionMarks usedBy(DeclaredType type, @Nullable Object value, int latestField) {
     VersionMarks marks = new VersionMarks();
+    marks.latestField = latestField;
     marks.visit(type, value);
     return marks;
   }
@@ -52,6 +58,15 @@ public final class VersionMarks {
     return marked instanceof Field field
         ? field.getDeclaringClass().getSimpleName() + "." + field.getName()
         : marked instanceof Class<?> type ? type.getSimpleName() : "";
+  }
+
+  /** Returns the marked fields that are omitted, although they have a boxed 0 or false. */
+  public Set<String> omittedBoxes() {
+    return boxes;
+  }
+
+  static boolean isAfter(@Nullable Since since, int version) {
+    return since != null && since.value() > version;
   }
 
   private void note(AnnotatedElement element) {
@@ -131,8 +146,15 @@ public final class VersionMarks {
     }
     for (Layout.Part part : layout.fields) {
       Object content = part.isBackReference() ? null : part.of(value);
-      if (part.field().isAnnotationPresent(Since.class) && !DefaultValueFields.isUnused(content)) {
+      Since since = part.field().getAnnotation(Since.class);
+      if (isAfter(since, latestField)) {
+        continue;
+      } else if (since != null && !DefaultValueFields.isUnused(content)) {
         note(part.field());
+      } else if (since != null
+          && content != null
+          && DefaultValueFields.isBox(part.field().getType())) {
+        boxes.add(layout.type.getSimpleName() + "." + part.field().getName());
       }
       visit(part.type(), content);
     }

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.state;
 
-import java.lang.reflect.Method;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /**
  * Quorate's classes that keep a whole state in their field {@code state}, and check each snapshot
@@ -21,16 +20,19 @@ public final class JsonStateMachines {
     return NAMES.contains(type.getName());
   }
 
-  /** Lets a {@code TypedStateMachine} check each call. Any other state machine is left alone. */
-  public static void reportMistakes(Object machine, Consumer<String> mistakes) {
-    if (machine.getClass().getName().equals(TYPED)) {
-      try {
-        Method method = machine.getClass().getDeclaredMethod("reportMistakesTo", Consumer.class);
-        method.setAccessible(true);
-        method.invoke(machine, mistakes);
-      } catch (ReflectiveOperationException e) {
-        throw new IllegalStateException("raft-json and raft-testing must have the same version", e);
-      }
+  /** Returns the probe of a {@code TypedStateMachine}, or nothing for any other state machine. */
+  public static Optional<TypedProbe> probeOf(Object machine) {
+    Class<?> type = machine.getClass();
+    if (!type.getName().equals(TYPED)) {
+      return Optional.empty();
+    }
+    try {
+      var probe = Class.forName("io.quorate.json.TestProbe", true, type.getClassLoader())
+          .getDeclaredConstructor(type);
+      probe.setAccessible(true);
+      return Optional.of((TypedProbe) probe.newInstance(machine));
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("raft-json and raft-testing must have the same version", e);
     }
   }
 }

@@ -6,18 +6,23 @@ import io.quorate.DurableStateMachine;
 import io.quorate.Entry;
 import io.quorate.StateMachine;
 import io.quorate.StatePosition;
+import io.quorate.TimedStateMachine;
+import io.quorate.model.Bytes;
 import io.quorate.runtime.apply.Timers;
 import io.quorate.runtime.worker.LargeStack;
 import java.io.ByteArrayInputStream;
 import java.io.Closeable;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A state machine outside any server, which gets the calls that a server would make. */
 final class Specimen<C, R> implements Closeable {
   final StateMachine<C, R> machine;
+  final Optional<TypedProbe> typed;
   private final Codec<C> codec;
 
   /** The outcome of a command that has thrown. */
@@ -26,6 +31,27 @@ final class Specimen<C, R> implements Closeable {
   Specimen(StateMachine<C, R> machine, Codec<C> codec) {
     this.machine = machine;
     this.codec = codec;
+    typed = JsonStateMachines.probeOf(machine);
+  }
+
+  TypedProbe probe() {
+    return typed.orElseThrow();
+  }
+
+  /** Returns the next deadline, unless no entry can ever reach it. */
+  @Nullable
+  Instant deadline() {
+    Instant next = machine instanceof TimedStateMachine<?, ?> timed ? timed.nextDeadline() : null;
+    return next != null && next.isBefore(Instant.ofEpochMilli(Long.MAX_VALUE)) ? next : null;
+  }
+
+  /** Fires the next timer at its deadline, and returns whether there is one. */
+  boolean fireNextTimer() {
+    Instant deadline = deadline();
+    if (deadline != null) {
+      ((TimedStateMachine<?, ?>) machine).onTime(deadline);
+    }
+    return deadline != null;
   }
 
   /** Returns the position of the state before an entry. */
@@ -46,6 +72,7 @@ final class Specimen<C, R> implements Closeable {
     try {
       outcome = machine.apply(
           new Entry<>(entry.index(), entry.term(), entry.time(), command, entry.version()));
+      outcome = typed.isPresent() ? probe().decode(command, (Bytes) outcome) : outcome;
     } catch (RuntimeException e) {
       outcome = new Thrown(e.getClass().getName());
     }
@@ -90,6 +117,13 @@ final class Specimen<C, R> implements Closeable {
       return machine;
     });
     endBatch(position);
+  }
+
+  void restoreReordered(Specimen<C, R> source) throws IOException {
+    LargeStack.repeatOnOverflow(() -> {
+      probe().restoreReordered(source.probe());
+      return machine;
+    });
   }
 
   void endBatch(StatePosition position) throws Exception {

@@ -78,6 +78,14 @@ final class StateComparison {
     }
   }
 
+  /** Looks at the fields only to name one, because their order may differ on purpose. */
+  void requireEqualDigests(
+      StateMachine<?, ?> one, StateMachine<?, ?> other, String problem, String advice) {
+    if (one.digest() != other.digest()) {
+      requireEqual(one, other, problem, advice);
+    }
+  }
+
   void requireEqualResults(
       @Nullable Object one, @Nullable Object other, String problem, String advice) {
     FieldComparison results = new FieldComparison(application);

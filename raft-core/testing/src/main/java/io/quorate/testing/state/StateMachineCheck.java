@@ -8,14 +8,13 @@ import io.quorate.Entry;
 import io.quorate.StateMachine;
 import io.quorate.StateMachine.Capture;
 import io.quorate.StatePosition;
-import io.quorate.TimedStateMachine;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -50,6 +49,10 @@ public final class StateMachineCheck<C, R> {
   private final Callable<? extends StateMachine<C, R>> machines;
   private final Codec<C> codec;
   private final StateComparison states;
+  private final StateMachine<C, R> sample;
+
+  /** The advice if a restored state differs. */
+  private final String completeness;
 
   /**
    * Creates a check.
@@ -62,6 +65,9 @@ public final class StateMachineCheck<C, R> {
     this.machines = machines;
     this.codec = codec;
     this.states = new StateComparison(sample.getClass());
+    this.sample = sample;
+    completeness =
+        JsonStateMachines.probeOf(sample).isPresent() ? TypedCheck.RESTORE : COMPLETENESS;
     states.lookForDigest(sample);
     if (isOnDisk(sample) && !states.hasDigest()) {
       note("the states are on disk, and have no digest()");
@@ -75,6 +81,13 @@ public final class StateMachineCheck<C, R> {
 
   private Specimen<C, R> create() throws Exception {
     return new Specimen<>(machines.call(), codec);
+  }
+
+  /** Takes a snapshot of the last state, which shows more mistakes at once than an earlier one. */
+  public void requireJsonSnapshot() throws IOException {
+    if (JsonStateMachines.probeOf(sample).isPresent()) {
+      bytesOf(requireNonNull(sample.snapshot()));
+    }
   }
 
   /**
@@ -132,7 +145,7 @@ public final class StateMachineCheck<C, R> {
       SuspectFields suspects = new SuspectFields(states, restarted.machine, trying.machine);
       // A typed state machine undoes the change, so only its own check sees it.
       List<String> mistakes = new ArrayList<>();
-      JsonStateMachines.reportMistakes(trying.machine, mistakes::add);
+      trying.typed.ifPresent(probe -> probe.reportMistakes(mistakes::add));
       int next = 0;
       for (Entry<C> entry : failed) {
         for (; next < applied.size() && applied.get(next).index() < entry.index(); next++) {
@@ -211,6 +224,20 @@ public final class StateMachineCheck<C, R> {
     }
   }
 
+  /**
+   * Replays the commands of a typed service with many restores, and at its earlier versions.
+   *
+   * @param queries the test's queries, by the index of the last command before them
+   */
+  public void replayTyped(List<Entry<C>> entries, Map<Long, Set<Object>> queries) throws Exception {
+    if (JsonStateMachines.probeOf(sample).isPresent()) {
+      TypedCheck<C, R> typed = new TypedCheck<>(this::create, states, entries);
+      typed.replayRestored(queries, 1);
+      typed.replayRestored(queries, 3);
+      typed.replayEarlierVersions(sample.version());
+    }
+  }
+
   /** Applies the commands to two state machines in different seconds of the wall clock. */
   public void replayInNextSecond(List<Entry<C>> entries) throws Exception {
     try (Specimen<C, R> early = create();
@@ -252,20 +279,14 @@ public final class StateMachineCheck<C, R> {
   }
 
   private void fireNextTimer(Specimen<C, R> original, Specimen<C, R> twin) {
-    if (original.machine instanceof TimedStateMachine<?, ?> one
-        && twin.machine instanceof TimedStateMachine<?, ?> other
-        && !isOnDisk(one)) {
-      Instant deadline = one.nextDeadline();
-      if (deadline != null && deadline.isBefore(Instant.ofEpochMilli(Long.MAX_VALUE))) {
-        one.onTime(deadline);
-        awaitNextMillisecond();
-        other.onTime(deadline);
-        states.requireEqual(
-            one,
-            other,
-            "two replicas differ after onTime",
-            "onTime must depend only on its argument and the state.");
-      }
+    if (!isOnDisk(original.machine) && original.fireNextTimer()) {
+      awaitNextMillisecond();
+      twin.fireNextTimer();
+      states.requireEqual(
+          original.machine,
+          twin.machine,
+          "two replicas differ after onTime",
+          "onTime must depend only on its argument and the state.");
     }
   }
 
@@ -303,7 +324,7 @@ public final class StateMachineCheck<C, R> {
           original.machine,
           restored.machine,
           "the state differs after the restore of " + snapshot,
-          COMPLETENESS);
+          completeness);
       lagging.restore(prompt, position);
       states.requireEqual(
           restored.machine,
@@ -316,7 +337,7 @@ public final class StateMachineCheck<C, R> {
           result,
           restored.apply(entry),
           "a restored replica gives a different result for " + nameOf(entry),
-          COMPLETENESS + " Also, " + DETERMINISM);
+          completeness + " Also, " + DETERMINISM);
       return result;
     }
   }
@@ -356,7 +377,7 @@ public final class StateMachineCheck<C, R> {
           server,
           restored.machine,
           "the state differs after the restore of a snapshot",
-          COMPLETENESS);
+          completeness);
     }
   }
 
@@ -397,11 +418,11 @@ public final class StateMachineCheck<C, R> {
     return out.toByteArray();
   }
 
-  private static String nameOf(Entry<?> entry) {
+  static String nameOf(Entry<?> entry) {
     return "entry " + entry.index() + " (" + FieldComparison.textOf(entry.command()) + ")";
   }
 
-  private static void awaitNextMillisecond() {
+  static void awaitNextMillisecond() {
     awaitNext(1);
   }
 

@@ -60,7 +60,7 @@ public final class CheckedHooks<C, R> {
     this.supported = askVersion();
     this.digest = askDigest();
     this.isOnDisk = askLastApplied() != StateMachine.NOT_DURABLE;
-    JsonStateMachines.reportMistakes(machine, this::report);
+    JsonStateMachines.probeOf(machine).ifPresent(typed -> typed.reportMistakes(this::report));
     tally.supports(supported);
     checkLastApplied(0, 0, "in a new state machine");
   }

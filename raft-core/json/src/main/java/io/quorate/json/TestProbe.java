@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.json;
+
+import io.quorate.json.format.FormatLog;
+import io.quorate.json.format.StoredJson;
+import io.quorate.json.format.Variants;
+import io.quorate.json.format.VersionMarks;
+import io.quorate.model.Bytes;
+import io.quorate.testing.state.TypedProbe;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The test tools' view of a state machine. They create it by reflection. */
+@SuppressWarnings("unchecked") // The tools pass only objects of the same service.
+final class TestProbe<S> implements TypedProbe {
+  private final TypedStateMachine<S> machine;
+  private final Map<Integer, StoredJson<TypedCommand<S, ?>>> earlier = new HashMap<>();
+  private @Nullable StoredJson<S> reordering;
+
+  TestProbe(TypedStateMachine<S> machine) {
+    this.machine = machine;
+  }
+
+  @Override
+  public void reportMistakes(Consumer<String> mistakes) {
+    machine.check.reportTo(mistakes);
+  }
+
+  @Override
+  public void reportQueries(BiConsumer<Long, Object> queries) {
+    machine.check.queries = queries;
+  }
+
+  @Override
+  public Reply decode(Object command, Bytes reply) {
+    return replyOf(machine.service().commands.repliesOf((TypedCommand<S, ?>) command), reply);
+  }
+
+  @Override
+  public @Nullable Reply answer(Object query) {
+    var queries = machine.service().queries;
+    if (queries.resultTypeOf(query.getClass()) == null) {
+      return null;
+    }
+    try {
+      return replyOf(
+          queries.repliesOf((TypedQuery<S, ?>) query), machine.answer((TypedQuery<S, ?>) query));
+    } catch (Exception e) {
+      return verbatim(e.getClass().getName());
+    }
+  }
+
+  private static Reply replyOf(Replies replies, Bytes reply) {
+    try {
+      Object result = replies.decode(reply);
+      return new Reply(
+          reply.toUtf8(), replies.json.digest(result), replies.json.digestInAnyOrder(result));
+    } catch (RuntimeException e) { // It is a refusal, or its result is lost.
+      return verbatim(reply.toUtf8());
+    }
+  }
+
+  private static Reply verbatim(String text) {
+    return new Reply(text, text.hashCode(), text.hashCode());
+  }
+
+  @Override
+  public void restoreReordered(TypedProbe source) throws IOException {
+    if (reordering == null) {
+      reordering = machine.service().state.with(Variants.reordering());
+    }
+    machine.replace(reordering.read(reordering.write(((TestProbe<S>) source).machine.state())));
+  }
+
+  @Override
+  public @Nullable Object atVersion(Object command, int version) throws IOException {
+    var json = machine.service().commands.json;
+    var call = (TypedCommand<S, ?>) command;
+    if (json.marksOf(call, version).version() > version) {
+      return null;
+    }
+    byte[] old = earlier
+        .computeIfAbsent(version, any -> json.with(Variants.withoutFieldsAfter(version)))
+        .write(call);
+    String what =
+        "a log of version " + version + " can have " + Bytes.wrap(old).toUtf8() + ", but ";
+    VersionMarks used;
+    try {
+      call = json.read(old);
+      used = json.marksOf(call);
+    } catch (IOException e) {
+      String mistake = what + "its constructor throws " + e.getCause() + ". It must accept null, 0"
+          + " or false in a field with @Since.";
+      if (e.getCause() instanceof NullPointerException) {
+        throw new AssertionError(mistake, e);
+      }
+      FormatLog.warn(mistake); // The new field may stand in for an old one, which is then missing.
+      return null;
+    }
+    if (used.version() > version) {
+      throw new AssertionError(what + "the constructor gives " + used.place() + " a value, so that"
+          + " command would fail. Turn null only into an empty list, map or string, and choose any"
+          + " other default in apply.");
+    }
+    return call;
+  }
+
+  @Override
+  public void requireVersion(int version, String when) {
+    VersionMarks used = machine.service().state.marksOf(machine.state());
+    if (used.version() > version) {
+      throw new AssertionError(
+          when + " has " + used.place() + " at version " + version + ", which the"
+              + " last release cannot read. Use it only if context.version() is at least "
+              + used.version());
+    }
+  }
+}
