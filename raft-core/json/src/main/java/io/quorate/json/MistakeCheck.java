@@ -2,9 +2,9 @@
 package io.quorate.json;
 
 import io.quorate.StateMachine;
-import io.quorate.json.format.FormatLog;
 import io.quorate.json.format.StoredJson;
 import io.quorate.json.format.VersionMarks;
+import io.quorate.json.format.typed.FormatLog;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;

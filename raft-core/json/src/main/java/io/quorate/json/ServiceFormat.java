@@ -2,8 +2,8 @@
 package io.quorate.json;
 
 import io.quorate.json.format.CheckedSnapshots;
-import io.quorate.json.format.FormatLog;
 import io.quorate.json.format.FormatWalk;
+import io.quorate.json.format.typed.FormatLog;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.json;
 
-import io.quorate.json.format.FormatLog;
 import io.quorate.json.format.StoredJson;
 import io.quorate.json.format.Variants;
 import io.quorate.json.format.VersionMarks;
+import io.quorate.json.format.typed.FormatLog;
 import io.quorate.model.Bytes;
 import io.quorate.testing.state.TypedProbe;
 import java.io.IOException;

@@ -7,11 +7,10 @@ import io.quorate.Codec;
 import io.quorate.Entry;
 import io.quorate.RaftNode;
 import io.quorate.TimedStateMachine;
-import io.quorate.json.format.FormatLog;
-import io.quorate.json.format.PacedDigest;
 import io.quorate.json.format.StoredState;
+import io.quorate.json.format.typed.FormatLog;
+import io.quorate.json.format.typed.PacedDigest;
 import io.quorate.model.Bytes;
-import io.quorate.model.Internal;
 import io.quorate.runtime.digest.PacedDigests;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,8 +32,8 @@ import org.jspecify.annotations.Nullable;
  * @param <S> type of the state
  */
 @SuppressWarnings("exports") // Only the library asks for the unpaced digest.
-public final class TypedStateMachine<S>
-    implements TimedStateMachine<TypedCommand<S, ?>, Bytes>, PacedDigests {
+public final class TypedStateMachine<S> extends PacedDigests
+    implements TimedStateMachine<TypedCommand<S, ?>, Bytes> {
   private static final String NOT_UNDONE = ", and nothing undoes that change";
 
   private final TypedService<S> service;
@@ -220,14 +219,8 @@ public final class TypedStateMachine<S>
     return digest.of(state);
   }
 
-  /**
-   * Returns the digest, also of a large state.
-   *
-   * @hidden
-   */
-  @Internal
   @Override
-  public long unpacedDigest() {
+  protected long unpacedDigest() {
     return digest.unpaced(state);
   }
 

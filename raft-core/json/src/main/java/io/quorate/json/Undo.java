@@ -3,7 +3,7 @@ package io.quorate.json;
 
 import io.quorate.StateMachine;
 import io.quorate.json.format.Footprint;
-import io.quorate.json.format.FormatLog;
+import io.quorate.json.format.typed.FormatLog;
 import java.io.IOException;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;

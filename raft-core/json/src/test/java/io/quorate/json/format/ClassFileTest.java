@@ -4,7 +4,9 @@ package io.quorate.json.format;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.json.format.ClassFile.Use;
+import io.quorate.json.format.bytecode.ClassFile;
+import io.quorate.json.format.bytecode.ClassFile.Use;
+import io.quorate.json.format.bytecode.JavaSerialization;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

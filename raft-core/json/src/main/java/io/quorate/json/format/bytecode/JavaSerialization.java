@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.json.format;
+package io.quorate.json.format.bytecode;
 
 import java.io.IOException;
 import java.io.ObjectOutputStream;
@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * Tells whether a class with a {@code writeObject} may save its transient fields. It reads the
  * bytecode, because a call could change the object, and would show only what one value needs.
  */
-final class JavaSerialization {
+public final class JavaSerialization {
   /** The members through which a class can save more than its {@code writeObject} shows. */
   private static final Set<String> OTHER_HOOKS =
       Set.of("writeReplace", "writeExternal", "serialPersistentFields");
@@ -21,7 +21,7 @@ final class JavaSerialization {
   private JavaSerialization() {}
 
   /** Judges a class together with its superclasses. */
-  static boolean maySaveTransientFields(List<Class<?>> classes) {
+  public static boolean maySaveTransientFields(List<Class<?>> classes) {
     List<Class<?>> writers =
         classes.stream().filter(JavaSerialization::hasWriteObject).toList();
     return !writers.isEmpty()

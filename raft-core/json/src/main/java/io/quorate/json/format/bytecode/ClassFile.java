@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.json.format;
+package io.quorate.json.format.bytecode;
 
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
@@ -16,7 +16,7 @@ import java.util.List;
  * version that is newer than itself. Only an unknown kind of constant or instruction stops it,
  * because their lengths are unknown. Java 11 has added the last of those.
  */
-final class ClassFile {
+public final class ClassFile {
   /**
    * An instruction that accesses a field or calls a method, other than {@code invokedynamic}.
    *
@@ -24,8 +24,8 @@ final class ClassFile {
    * @param owner class of the member, as in {@code java/lang/String}
    * @param name name of the member
    */
-  record Use(String method, int opcode, String owner, String name) {
-    boolean assignsInstanceField() {
+  public record Use(String method, int opcode, String owner, String name) {
+    public boolean assignsInstanceField() {
       return opcode == PUTFIELD;
     }
   }
@@ -74,7 +74,7 @@ final class ClassFile {
    *
    * @throws IOException if the class has no file, or if the file cannot be read
    */
-  static List<Use> usesOf(Class<?> type) throws IOException {
+  public static List<Use> usesOf(Class<?> type) throws IOException {
     try (InputStream file = type.getResourceAsStream("/" + nameOf(type) + ".class")) {
       if (file == null) {
         throw new IOException(type.getName() + " has no class file");
@@ -83,7 +83,7 @@ final class ClassFile {
     }
   }
 
-  static List<Use> usesIn(byte[] classFile) throws IOException {
+  public static List<Use> usesIn(byte[] classFile) throws IOException {
     try {
       return new ClassFile(classFile).readUses();
     } catch (RuntimeException e) {
@@ -92,7 +92,7 @@ final class ClassFile {
   }
 
   /** Returns the name that class files have for a class. */
-  static String nameOf(Class<?> type) {
+  public static String nameOf(Class<?> type) {
     return type.getName().replace('.', '/');
   }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.json.format;
+package io.quorate.json.format.typed;
 
 import io.quorate.json.TypedService;
 import io.quorate.spi.LogLimit;

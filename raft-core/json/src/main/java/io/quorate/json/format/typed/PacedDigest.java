@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.json.format;
+package io.quorate.json.format.typed;
 
 import io.quorate.StateMachine;
+import io.quorate.json.format.StoredJson;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
