@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.cli;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.fixtures.Await;
 import io.quorate.fixtures.ChildProcess;
@@ -9,18 +11,25 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the script {@code quorate}, which must behave alike with and without a class archive. */
 @EnabledOnOs({OS.LINUX, OS.MAC})
 class ScriptIT {
+  private static final Set<PosixFilePermission> PRIVATE =
+      PosixFilePermissions.fromString("rwx------");
+
   @TempDir
   private Path directory;
 
@@ -57,7 +66,7 @@ class ScriptIT {
 
     Files.setPosixFilePermissions(cache, PosixFilePermissions.fromString("rwxrwxrwx"));
     assertThat(run(cache.toString())).isFalse();
-    Files.setPosixFilePermissions(cache, PosixFilePermissions.fromString("rwx------"));
+    Files.setPosixFilePermissions(cache, PRIVATE);
 
     Path archive = find("archive.jsa").get(0);
     byte[] bytes = Files.readAllBytes(archive);
@@ -70,7 +79,7 @@ class ScriptIT {
   @Test
   void deletesOnlyItsOwnOldFolders() throws Exception {
     Path cache = Files.createDirectory(directory.resolve("the cache"));
-    Files.setPosixFilePermissions(cache, PosixFilePermissions.fromString("rwx------"));
+    Files.setPosixFilePermissions(cache, PRIVATE);
     for (int i = 0; i < 7; i++) {
       Files.createFile(Files.createDirectory(cache.resolve("classes-fall-" + i)).resolve("notes"));
       Files.createFile(Files.createDirectory(cache.resolve("classes-map-" + i)).resolve("source"));
@@ -84,5 +93,109 @@ class ScriptIT {
   void worksIfTheCacheCannotBeCreated() throws Exception {
     Path file = Files.createFile(directory.resolve("file"));
     assertThat(run(file.resolve("cache").toString())).isFalse();
+  }
+
+  @Test
+  void createsNoHomeDirectory() throws Exception {
+    Path home = directory.resolve("home");
+    ProcessBuilder command = withJava("", "exec \"$0\" status");
+    command.environment().remove("QUORATE_CACHE");
+    command.environment().put("HOME", home.toString());
+    ChildProcess.run(command, Await.LIMIT);
+    assertThat(home).doesNotExist();
+
+    Files.createDirectory(home, PosixFilePermissions.asFileAttribute(PRIVATE));
+    ChildProcess.run(command, Await.LIMIT);
+    assertThat(home.resolve(".cache/quorate")).isDirectory();
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void theBuilderKeepsNoLockPipeOrSecretOfItsCaller() throws Exception {
+    String java = """
+        cd "${0%/*/bin/java}"
+        for word; do
+          case $word in
+            -XX:DumpLoadedClassList=*) seq 1000 > "${word#*=}" ;;
+            -Xshare:dump)
+              env > new && mv new builder
+              while [ -e builder ] && [ $((i += 1)) -lt 1200 ]; do sleep 0.1; done ;;
+          esac
+        done
+        """;
+    String caller = """
+        for call in first second; do
+          (flock -n 200 && flock -n 9 && out=$(SECRET=1 "$0" status 2>&1)) 200>high 9>low || exit
+        done
+        flock -n high true && flock -n low true
+        """;
+    Path builder = directory.resolve("builder");
+    try {
+      ChildProcess.run(withJava(java, caller), Await.LIMIT);
+      Await.until(() -> Files.exists(builder));
+      assertThat(Files.readString(builder).contains("SECRET=")).isFalse();
+    } finally {
+      Files.deleteIfExists(builder);
+    }
+    Await.until(() -> find("building").isEmpty());
+  }
+
+  @ParameterizedTest
+  @EnabledOnOs(OS.LINUX)
+  @ValueSource(strings = {"sh", "bash", "busybox"})
+  void lockRunGetsTheWholeEnvironment(String shell) throws Exception {
+    String caller = """
+        command -v $1 > /dev/null || exit 0
+        mkdir tools
+        if [ $1 = busybox ]; then busybox --install -s tools; set sh; PATH=$PWD/tools:$PATH; fi
+        printf -v bytes "$(printf '\\\\%o' {1..255})"
+        given=(PATH="$PATH" PWD="$PWD" JAVA_HOME="$JAVA_HOME" QUORATE_CACHE= a.b=prod DRY-RUN=
+          "-i=it's \\$(a) \\${b}" "1=$bytes" $'l.f=\\n\\n' 'BASH_FUNC_f%%=() {  :'$'\\n}')
+        [ $1 = bash ] || given+=(IFS=: OPTIND=3)
+        printf '%s\\0' "${given[@]}" > given
+        env -i "${given[@]}" $1 "$0" lock run > seen
+        """;
+    String java = "cat /proc/$$/environ";
+    ChildProcess.run(withJava(java, caller, shell), Await.LIMIT);
+
+    assumeTrue(Files.exists(directory.resolve("given")), shell + " is not installed");
+    assertThat(variablesIn("seen")).containsExactlyInAnyOrderElementsOf(variablesIn("given"));
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void noValueAppearsInACommandLine() throws Exception {
+    String caller = """
+        mkdir tools
+        printf '#!/bin/sh\\necho "$*" >> words; exec %s "$@"' $(command -v env) > tools/env
+        chmod +x tools/env
+        env PATH="$PWD/tools:$PATH" db.password=secret "$0" lock run
+        touch words
+        """;
+    assertThat(ChildProcess.run(withJava("cat /proc/$$/environ", caller), Await.LIMIT))
+        .contains("db.password=secret");
+    assertThat(directory.resolve("words")).content().doesNotContain("secret");
+  }
+
+  private List<String> variablesIn(String file) throws IOException {
+    return Stream.of(Files.readString(directory.resolve(file), ISO_8859_1).split("\0"))
+        .filter(variable -> !variable.matches("(SHLVL|_)=.*"))
+        .toList();
+  }
+
+  /** Returns a bash that has the script in $0, and whose Java is a script too. */
+  private ProcessBuilder withJava(String java, String caller, String... arguments)
+      throws IOException {
+    // The utility env would take this path for a variable.
+    Path home = Files.createDirectories(directory.resolve("java=17/bin")).getParent();
+    Files.writeString(home.resolve("bin/java"), "#!/bin/sh\n" + java);
+    Files.setPosixFilePermissions(home.resolve("bin/java"), PRIVATE);
+    String script = Path.of("target/quorate").toAbsolutePath().toString();
+    ProcessBuilder command = new ProcessBuilder("bash", "-c", caller, script);
+    command.command().addAll(List.of(arguments));
+    command.environment().put("JAVA_HOME", home.toString());
+    command.environment().put("QUORATE_CACHE", directory.resolve("the cache").toString());
+    command.environment().remove("XDG_CACHE_HOME");
+    return command.directory(directory.toFile());
   }
 }
