@@ -23,7 +23,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -198,6 +200,81 @@ class LockRunTest {
         .isZero();
     assertThat(lock.getHolder().orElseThrow().leaseLeft())
         .isBetween(Duration.ofMinutes(50), Duration.ofHours(1));
+  }
+
+  @Test
+  void anOutageEndsNoProgramWithinTheMinimumTime() throws Exception {
+    String script = "cd \"$0\"; : > started; sleep 7; : > done";
+    var holder = inThread("--lease=4s", "--hold-at-least=1h", "--", "sh", "-c", script, name);
+    Await.until(() -> Files.exists(directory.resolve("started")));
+    proxy.set(TcpProxy.State.CUT);
+    Await.until(() -> holder.isDone() || Files.exists(directory.resolve("done")));
+    proxy.set(TcpProxy.State.OPEN);
+
+    assertThat(holder.get().code()).as(holder.get().err()).isZero();
+    assertThat(lock.tryAcquire()).isEmpty();
+  }
+
+  @Test
+  void anOutageEndsTheProgramBeforeTheMinimumTimeIsOver() throws Exception {
+    var holder =
+        inThread("--lease=10s", "--hold-at-least=13s", "--", "sh", "-c", STUBBORN_CHILD, name);
+    ProcessHandle child = awaitProcess("child");
+    proxy.set(TcpProxy.State.HELD);
+
+    lock.acquire().close();
+
+    assertThat(child.info().command()).isEmpty();
+    assertThat(directory.resolve("warned")).exists();
+    proxy.set(TcpProxy.State.OPEN);
+    assertThat(holder.get().code()).isEqualTo(124);
+  }
+
+  /** The program handles a signal by its exit, or dies of it if the code is above 128. */
+  @ParameterizedTest
+  @CsvSource({
+    "    , 0, worker setsid nohup",
+    "    , 1, worker setsid nohup",
+    "    , 255, setsid nohup",
+    "USR1, 0, setsid nohup",
+    "HUP , 1, setsid nohup",
+    "USR1, 138, ''",
+    "TERM, 0, ''",
+    "INT , 255, ''"
+  })
+  void whatAProgramLeavesBehindDependsOnItsEnd(String signal, int code, String survivors)
+      throws Exception {
+    String script = """
+        cd "$0"
+        [ $2 = 138 ] || trap "exit $2" $1
+        child='echo $$ > $0.new; mv $0.new $0; exec sleep 100'
+        sh -c "$child" worker &
+        (setsid sh -c "$child" setsid &)
+        nohup sh -c "$child" nohup > /dev/null 2>&1 &
+        until [ -e end ] || [ $((i += 1)) -gt 1200 ]; do sleep 0.1; done
+        exit $2
+        """;
+    String trapped = signal == null ? "ALRM" : signal;
+    ProcessBuilder command = process(words("--", "sh", "-c", script, name, trapped, "" + code));
+    command.command().addAll(0, List.of("env", "--default-signal"));
+    Map<String, ProcessHandle> children = new HashMap<>();
+    try (ChildProcess tool = start(command)) {
+      for (String child : List.of("worker", "setsid", "nohup")) {
+        children.put(child, awaitProcess(child));
+      }
+      if (signal == null) {
+        Files.createFile(directory.resolve("end"));
+      } else {
+        signal(signal, tool);
+      }
+
+      assertThat(tool.awaitExit(Await.LIMIT)).as(tool.output()).isEqualTo(code);
+      assertThat(children.keySet())
+          .filteredOn(child -> children.get(child).info().command().isPresent())
+          .containsExactlyInAnyOrder(survivors.isEmpty() ? new String[0] : survivors.split(" "));
+    } finally {
+      children.values().forEach(ProcessHandle::destroyForcibly);
+    }
   }
 
   @Test

@@ -84,6 +84,7 @@ public final class LockRunCommand extends ClusterCommand {
           + " after half of it, and SIGKILL after four fifths. Default: 30s.")
   private Duration lease = Duration.ofSeconds(30);
 
+  private final SignalShell shell = new SignalShell();
   private long waitingSince;
 
   @Override
@@ -115,7 +116,9 @@ public final class LockRunCommand extends ClusterCommand {
       LeasedLock lock = ArgumentConverters.checked("NAME", () -> structures.leasedLock(name));
       // A wait for the lock would hide a wrong address.
       awaitFirstAnswer(client, structures.counter("-").getAsync());
-      try (Signals signals = new Signals()) {
+      try (shell;
+          Signals signals = new Signals(Signals.FORWARDED)) {
+        shell.report(signals.seen); // The shell starts now, so that it delays no program.
         return waitAndRun(lock, signals);
       }
     } catch (IllegalArgumentException e) {
@@ -123,7 +126,7 @@ public final class LockRunCommand extends ClusterCommand {
     }
   }
 
-  private int waitAndRun(LeasedLock lock, Signals signals) throws InterruptedException {
+  private int waitAndRun(LeasedLock lock, Signals signals) throws Exception {
     waitingSince = System.nanoTime();
     while (!signals.firstExitCode.isDone()) {
       LockHandle handle = acquire(lock, signals).orElse(null);
@@ -204,16 +207,16 @@ public final class LockRunCommand extends ClusterCommand {
     }
   }
 
-  private int runHolding(LockHandle handle, Renewals renewals, Signals signals)
-      throws InterruptedException {
+  private int runHolding(LockHandle handle, Renewals renewals, Signals signals) throws Exception {
     long heldUntil = System.nanoTime();
     try {
       if (signals.firstExitCode.isDone()) {
         return Waits.join(signals.firstExitCode);
       }
-      try (ProcessTree program = ProcessTree.start(command, handle.getFence())) {
+      try (Signals stops = new Signals(Signals.JOB_CONTROL);
+          ProcessTree program = ProcessTree.start(command, handle.getFence())) {
         heldUntil = System.nanoTime() + minimum.toNanos();
-        String doubt = new Supervisor(program, renewals, signals).awaitEnd();
+        String doubt = new Supervisor(program, renewals, signals, stops, shell).awaitEnd();
         return doubt == null
             ? program.exitCode()
             : fail(IN_DOUBT, "the program has ended, but its lock was in doubt: " + doubt);

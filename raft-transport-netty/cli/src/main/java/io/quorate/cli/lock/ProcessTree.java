@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.quorate.concurrent.Waits;
 import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
@@ -22,22 +21,10 @@ import org.jspecify.annotations.Nullable;
  * variable that they have inherited.
  */
 final class ProcessTree implements AutoCloseable {
-  /**
-   * Sends the signal $0 to the process $1. The program can end while the shell starts, and another
-   * process can get its id, so the shell checks that $1 is still a child of this JVM.
-   */
-  private static final String KILL_CHILD = """
-      if [ -e /proc/self/stat ]; then
-        read -r stat < /proc/$1/stat
-        case ${stat##*) } in ?" $PPID "*) ;; *) exit ;; esac
-      fi
-      kill -s $0 $1
-      """;
-
   private final Process program;
   private final String marker;
-  private @Nullable Process sender;
   private boolean isStopping;
+  private boolean sparesDaemons;
   private @Nullable CompletableFuture<List<ProcessHandle>> search;
   private long searchedAt;
 
@@ -79,7 +66,9 @@ final class ProcessTree implements AutoCloseable {
         }
       }
     }
-    return (isStopping && searchOrphans()) || !known.isEmpty();
+    boolean isSearching = isStopping && searchOrphans();
+    known.removeIf(process -> sparesDaemons && isDaemon(process.pid()));
+    return isSearching || !known.isEmpty();
   }
 
   /**
@@ -112,39 +101,72 @@ final class ProcessTree implements AutoCloseable {
 
   /** Java counts a zombie as alive, and in a container without init, nobody ever collects it. */
   private static boolean hasEnded(ProcessHandle process) {
+    return (stat(process.pid(), 3) + stat(process.pid(), 20)).equals("Z1") || !process.isAlive();
+  }
+
+  /** Recognises the work of {@code setsid} and {@code nohup}. SIGHUP is the mask's lowest bit. */
+  private static boolean isDaemon(long pid) {
+    return !stat(pid, 6).equals(stat("self", 6))
+        || (stat(pid, 33).matches(".*[13579]") && stat("self", 33).matches(".*[02468]"));
+  }
+
+  /**
+   * Returns a field of a process, or nothing if the process is gone or this is not Linux. In
+   * proc(5), 3 is the state, 5 the group, 6 the session, 20 the number of threads, 22 the start
+   * time, and 33 the mask of ignored signals.
+   */
+  private static String stat(Object pid, int field) {
     try {
-      String status = Files.readString(Path.of("/proc/" + process.pid() + "/status"), ISO_8859_1);
-      return (status.contains("\nState:\tZ") && status.contains("\nThreads:\t1\n"))
-          || !process.isAlive();
-    } catch (IOException e) {
-      return !process.isAlive();
+      String all = Files.readString(Path.of("/proc/" + pid + "/stat"), ISO_8859_1);
+      return all.substring(all.lastIndexOf(')') + 2).split(" ", -1)[field - 3];
+    } catch (IOException | IndexOutOfBoundsException e) {
+      return "";
     }
   }
 
-  /** Sends a signal to the program alone. Java itself can send only SIGTERM and SIGKILL. */
-  void signal(String name) {
-    if (!remember() || !isRunning()) {
-      return;
-    }
-    try {
-      if (name.equals("TERM")) {
-        program.toHandle().destroy();
-      } else {
-        sender = new ProcessBuilder("/bin/sh", "-c", KILL_CHILD, name, "" + program.pid())
-            .redirectError(Redirect.DISCARD)
-            .start();
-      }
-    } catch (IOException noShell) {
+  /** Sends a signal to the program, unless it has got that as a member of this process group. */
+  void forward(String name, boolean hasReachedGroup, SignalShell shell) {
+    String group = stat(program.pid(), 5);
+    boolean hasGotIt = hasReachedGroup && !group.isEmpty() && group.equals(stat("self", 5));
+    boolean isTimeout = program.info().command().orElse("").endsWith("/timeout");
+    String command = name.equals("INT") && isTimeout && group.equals("" + program.pid())
+        ? "interrupt " + group
+        : "send " + name + idOf(program.toHandle());
+    if (remember() && !hasGotIt && isRunning() && !shell.run(command + "; echo")) {
       program.toHandle().destroy();
     }
   }
 
-  /** Returns whether the last signal is on its way. The next one must wait, to keep the order. */
-  boolean isSignaling() {
-    return sender != null && sender.isAlive();
+  /**
+   * Sends SIGSTOP until no new process turns up, and returns them all for the shell, with the
+   * children first. Otherwise a resumed parent would see its child stopped, and the kernel would
+   * resume a stopped group whose leader has been killed.
+   */
+  String suspendAll(SignalShell shell) {
+    StringBuilder all = new StringBuilder();
+    Set<ProcessHandle> stopped = new LinkedHashSet<>();
+    boolean mayFindMore = true;
+    // The limit is for a process of another user, which can go on forking.
+    for (int i = 0; i < 100 && mayFindMore; i++) {
+      mayFindMore = searchOrphans();
+      mayFindMore |= remember() && !stopped.containsAll(known);
+      for (ProcessHandle process : known.stream().filter(stopped::add).toList()) {
+        all.insert(0, idOf(process));
+        shell.run("stop" + idOf(process) + "; echo");
+      }
+    }
+    return all.toString();
   }
 
-  void terminateAll() {
+  /** Returns a process as the shell takes it, or nothing if it has ended. */
+  private static String idOf(ProcessHandle process) {
+    String start = stat(process.pid(), 22);
+    return process.isAlive() ? " " + process.pid() + ":" + start : "";
+  }
+
+  /** Sends SIGTERM. If it spares the daemons, {@link #killAll} spares them too. */
+  void terminateAll(boolean sparesDaemons) {
+    this.sparesDaemons = sparesDaemons;
     isStopping = true;
     remember();
     known.forEach(ProcessHandle::destroy);

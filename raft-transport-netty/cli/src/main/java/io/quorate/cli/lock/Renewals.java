@@ -20,7 +20,10 @@ final class Renewals {
   private final long fence;
   private final long tenthNanos;
 
-  /** When the latest renewal that has succeeded was sent. */
+  /**
+   * When the latest renewal that has succeeded was sent. A longer first renewal counts as the later
+   * usual one that would secure the lock for as long.
+   */
   private final AtomicLong confirmedAt;
 
   private long sentAt;
@@ -37,6 +40,7 @@ final class Renewals {
   /** Waits for a first renewal, because a handle does not tell when its lease has begun. */
   static Renewals begin(LeasedLock lock, LockHandle handle, Duration lease, Duration first) {
     Renewals renewals = new Renewals(lock, handle.getFence(), lease);
+    renewals.confirmedAt.addAndGet(first.minus(lease).toNanos() / 10 * 9);
     renewals.isRevoked = !lock.withLease(first).renew(handle.getFence());
     return renewals;
   }
