@@ -224,6 +224,25 @@ class LockTerminalTest {
     assertThat(lock.getHolder()).isEmpty();
   }
 
+  /** Java starts a program through a child, which the key can stop or end on its way. */
+  @ParameterizedTest
+  @CsvSource({"3, 130", "26, 148"})
+  void aKeyDuringTheStartCounts(int key, int code) throws Exception {
+    open("exec sleep 100", "exec bash --norc -i");
+    // The child needs many milliseconds to search this PATH.
+    terminal.send("PROMPT_COMMAND='echo $? > code'; SLOW=$(printf '/none/%d:' {1..9000})");
+    terminal.send("PATH=$SLOW$PATH sh tool --lease=1h -- sh job");
+    await(() -> read("tool.pid").endsWith("\n"));
+    ProcessHandle tool =
+        ProcessHandle.of(Long.parseLong(read("tool.pid").strip())).orElseThrow();
+    await(() -> lock.getHolder().isPresent() && tool.children().count() == 2);
+
+    terminal.send(Character.toString(key));
+
+    await(() -> !read("code").matches("0?\\s*"));
+    assertThat(read("code")).as(terminal::output).isEqualTo(code + "\n");
+  }
+
   /** As an editor does, which restores the terminal first. */
   @Test
   void aProgramMayHandleCtrlZBeforeItStopsItself() throws Exception {

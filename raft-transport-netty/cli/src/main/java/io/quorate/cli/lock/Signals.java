@@ -62,9 +62,9 @@ final class Signals implements AutoCloseable {
         Object handler = MethodHandleProxies.asInterfaceInstance(
             handlerType, MethodHandles.dropArguments(run.bindTo(note), 0, type));
         previousHandlers.put(signal, handle.invoke(null, signal, handler));
-        if (previousHandlers.get(signal) == ignore && JOB_CONTROL.contains(name)) {
-          handle.invoke(null, signal, ignore); // The program must inherit that it is ignored.
-        }
+        // A handler would keep the program from inheriting that the caller ignores Ctrl-Z.
+        boolean isKept = previousHandlers.get(signal) == ignore && JOB_CONTROL.contains(name);
+        handle.invoke(null, signal, isKept ? ignore : handler);
       } catch (InvocationTargetException e) {
         // This system has no such signal, or the JVM keeps it for itself.
       }
