@@ -47,7 +47,7 @@ final class Election {
 
   /** Handles the end of the election timeout. */
   void onElectionDeadline() {
-    state.restartElectionTimer();
+    state.timer.restart();
     if (!mayCampaign()) {
       // Without this step, requests that wait for the old leader would wait forever (Q5).
       state.become(new Follower(null));
@@ -58,7 +58,7 @@ final class Election {
       return;
     }
     if (state.role instanceof Candidate) {
-      state.electionTimeoutExtension.onGivenUp(state.currentTerm);
+      state.timer.extension.onGivenUp(state.currentTerm);
     }
     if (state.options.preVote()) {
       askForPreVotes();
@@ -107,7 +107,7 @@ final class Election {
     boolean isBeingRemoved =
         !state.configuration().isMember(state.self) && !state.isConfigurationCommitted();
     if (!isBeingRemoved) {
-      state.hastenTurn();
+      state.timer.hastenTurn();
     }
     if (state.contact.isPromised(state.now) || isBeingRemoved) {
       // With leases, this server has promised not to elect another leader for a while (P22). A
@@ -120,8 +120,8 @@ final class Election {
     // Another candidate that has this server's vote tries again by itself if it loses.
     NodeId vote = state.votedFor;
     boolean awaitsWinner = vote != null && !vote.equals(state.self) && !vote.equals(leader);
-    if (!state.isFirstAttempt() && !awaitsWinner) {
-      state.hastenElection();
+    if (!state.timer.isFirstAttempt() && !awaitsWinner) {
+      state.timer.hastenElection();
     }
   }
 
@@ -129,14 +129,14 @@ final class Election {
   void onTimeoutNow(TimeoutNow request) {
     // There is no pre-vote here: the next heartbeat of the old leader would end it (P9).
     if (mayCampaign() && request.from().equals(state.role.leader())) {
-      state.restartElectionTimer();
+      state.timer.restart();
       campaign(true);
     }
   }
 
   /** Starts an election without a pre-vote, because a quorum wants to replace the leader. */
   void challenge() {
-    state.restartElectionTimer();
+    state.timer.restart();
     campaign(false);
   }
 
@@ -187,22 +187,22 @@ final class Election {
    * because a message may be lost, and the network may work again before the next timeout.
    */
   void onTime() {
-    if (state.options.electionTimers() && state.now - state.electionDeadline >= 0) {
-      state.timeouts++;
+    if (state.options.electionTimers() && state.now - state.timer.deadline() >= 0) {
+      state.timer.onTimeout();
       onElectionDeadline();
     } else if (state.role instanceof PreCandidate preCandidate && state.now - askAgainAt >= 0) {
       askForPreVotes(preCandidate);
     } else if (state.role instanceof Candidate candidate && state.now >= askAgainAt) {
       askAgain(candidate);
     } else if (state.now >= state.removalDeadline()) {
-      state.timeouts++;
+      state.timer.onTimeout();
       state.become(new Follower(null));
     }
   }
 
   /** Returns the time of the next call of {@link #onTime} that has an effect. */
   long deadline() {
-    long deadline = Math.min(state.electionDeadline, state.removalDeadline());
+    long deadline = Math.min(state.timer.deadline(), state.removalDeadline());
     boolean asks = state.role instanceof PreCandidate || state.role instanceof Candidate;
     return asks ? Math.min(deadline, askAgainAt) : deadline;
   }
@@ -216,7 +216,7 @@ final class Election {
     state.enterTerm(jump.nextTerm());
     state.votedFor = state.self;
     isByTransfer = transfer;
-    state.electionTimeoutExtension.onVoted(state.now);
+    state.timer.extension.onVoted(state.now);
     state.clocks.onCampaign(state.now);
     Candidate candidate = new Candidate(new VoteTally());
     state.become(candidate);
@@ -253,9 +253,8 @@ final class Election {
   /** Counts this candidate's own vote once it is on disk. */
   void onDurable() {
     if (state.role instanceof Candidate candidate && state.persistence.isDurable(state)) {
-      if (state.electionTimeoutExtension.onDurable(state.now)
-          && state.electionTimeoutExtension.extension() > 0) {
-        state.awaitVotes(); // The requests leave only now.
+      if (state.timer.extension.onDurable(state.now) && state.timer.extension.extension() > 0) {
+        state.timer.awaitVotes(); // The requests leave only now.
       }
       if (!candidate.tally().contains(state.self)) {
         askedAt = state.now;
@@ -281,7 +280,7 @@ final class Election {
       state.become(new Follower(null));
     } else if (state.role instanceof PreCandidate preCandidate
         // In the first attempt, the voter may only notice the loss later, and is asked again.
-        && !state.isFirstAttempt()) {
+        && !state.timer.isFirstAttempt()) {
       preCandidate.tally().count(response.from(), false);
       onPreVoteCounted(preCandidate);
     }
@@ -293,7 +292,7 @@ final class Election {
         if (jump.awaits(state.otherVoters())) {
           return;
         }
-        state.restartElectionTimer();
+        state.timer.restart();
         campaign(false);
       }
       case LOST -> state.become(new Follower(null));
@@ -317,7 +316,7 @@ final class Election {
   /** Handles a response that no longer counts, but may show that the election was too short. */
   void onLateResponse(RequestVoteResponse response) {
     if (response.granted()) {
-      state.electionTimeoutExtension.onLateVote(response.term());
+      state.timer.extension.onLateVote(response.term());
     }
   }
 

@@ -62,7 +62,7 @@ record ForkFilter(NodeState state) {
   /** Returns whether this server has not waited long enough to know that it has no leader. */
   boolean mayHearLeader() {
     boolean waits = state.options.electionTimers()
-        ? state.timeouts == 0
+        ? state.timer.timeouts() == 0
         : state.contact.isHeardWithin(state.options.electionTimeout(), state.now);
     return waits || state.role instanceof Leader;
   }
@@ -85,6 +85,6 @@ record ForkFilter(NodeState state) {
   void enter(Fork fork) {
     state.enterFork(fork);
     state.become(new Follower(null));
-    state.restartElectionTimer();
+    state.timer.restart();
   }
 }

@@ -78,7 +78,7 @@ final class ForkForcing {
         state.clocks.entryTime(),
         EntryKind.CONFIGURATION,
         point.force(request.voters()).toBytes()));
-    state.hastenElection();
+    state.timer.hastenElection();
     state.outbox.add(new Effect.ForkFollowed(begun, state.self));
   }
 
@@ -117,7 +117,7 @@ final class ForkForcing {
           + ". If that server is lost, retry in a few seconds";
     }
     // A server without a majority asks for votes in vain. The others need time to answer.
-    boolean isAsking = state.options.electionTimers() && state.timeouts < 2;
+    boolean isAsking = state.options.electionTimers() && state.timer.timeouts() < 2;
     return isAsking || forks.mayHearLeader()
         ? state.self + " still looks for a leader. Retry in a few seconds"
         : null;

@@ -336,9 +336,9 @@ final class Formation {
     state.cluster = held.cluster();
     state.outbox.add(new Effect.ClusterKnown(state.cluster));
     reportToAll(true);
-    state.restartElectionTimer();
+    state.timer.restart();
     if (state.self.equals(first())) {
-      state.hastenElection();
+      state.timer.hastenElection();
     }
     if (isElectionOrdered) {
       election.campaign();

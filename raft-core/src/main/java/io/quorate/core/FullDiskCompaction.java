@@ -58,7 +58,7 @@ final class FullDiskCompaction {
       state.send(
           WireSentinels.wakeUp(state.logId, state.self, leader, state.currentTerm, state.diskId));
       if (state.isVoter()) {
-        state.restartElectionTimer();
+        state.timer.restart();
       }
     }
   }

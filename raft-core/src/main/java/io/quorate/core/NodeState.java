@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * The state of a server, with the names of figure 2 in the paper. All classes of the algorithm
  * share it. {@link Role} contains what only one role needs.
  */
-final class NodeState {
+final class NodeState implements ElectionTimer.Server {
   /** Log that this server follows. */
   LogId logId;
 
@@ -61,28 +61,12 @@ final class NodeState {
 
   long lastApplied;
   Role role = new Role.Follower(null);
-  long electionDeadline;
-
-  /** End of the election timeout without its random part. */
-  private long earliestElection;
-
-  /** Turns after the last leader. They count only if this server has heard it in this term. */
-  Succession succession;
-
-  private boolean hasTurns;
-  boolean hasYielded;
+  final ElectionTimer timer;
 
   /** Last leader, if its process has ended. Nobody waits for its priority. */
-  @Nullable
-  NodeId ended;
+  private @Nullable NodeId ended;
 
   NewestSnapshot snapshot;
-
-  /** Time at which the election timer would have started, on a server without that timer. */
-  private long timerStartedAt;
-
-  /** Number of election timeouts since this server last heard a leader. */
-  int timeouts;
 
   /**
    * Index of a committed configuration that does not contain this server, as other servers report
@@ -121,7 +105,6 @@ final class NodeState {
   final QuiescentFollower quiescentFollower = new QuiescentFollower(this);
 
   final ApplyStallDetector applyStall;
-  final ElectionTimeoutExtension electionTimeoutExtension;
   final DigestLocalStatus digestStatus;
 
   final ClusterClock clocks;
@@ -171,16 +154,24 @@ final class NodeState {
     }
     this.contact = new LeaderContact(now + recovered.hardState().promiseNanos());
     this.applyStall = new ApplyStallDetector(options.maxApplyStall());
-    long longestWrite = options.waitsForSlowVotes() ? options.maxWriteStall() : 0;
-    this.electionTimeoutExtension =
-        new ElectionTimeoutExtension(options.electionTimeout(), longestWrite);
-    this.succession = new Succession(self, 0);
     this.digestStatus = new DigestLocalStatus(this);
     this.clocks = new ClusterClock(self, recovered.hardState().entryTime(), now);
-    restartElectionTimer();
+    this.timer = new ElectionTimer(self, options, random, contact, this);
+    timer.restart();
   }
 
-  ClusterConfiguration configuration() {
+  @Override
+  public long now() {
+    return now;
+  }
+
+  @Override
+  public boolean isPreCandidate() {
+    return role instanceof Role.PreCandidate;
+  }
+
+  @Override
+  public ClusterConfiguration configuration() {
     return log.configuration();
   }
 
@@ -233,7 +224,7 @@ final class NodeState {
     if (role instanceof Role.Leader) {
       return false; // It leads until its removal is committed.
     }
-    return removedAt > 0 || (timeouts > 0 && hasOwnRemoval());
+    return removedAt > 0 || (timer.timeouts() > 0 && hasOwnRemoval());
   }
 
   /** Returns whether the configuration lacks this server, which is also so during a catch-up. */
@@ -269,7 +260,7 @@ final class NodeState {
    */
   long removalDeadline() {
     return !options.electionTimers() && isMissing() && !isRemoved()
-        ? timerStartedAt + 2 * options.electionTimeout()
+        ? timer.startedAt() + 2 * options.electionTimeout()
         : Long.MAX_VALUE;
   }
 
@@ -287,9 +278,7 @@ final class NodeState {
     if (role instanceof Role.Leader leader) {
       leader.leave(this, next);
       ended = null;
-      timeouts = 0;
-      electionTimeoutExtension.onLeaderKnown();
-      restartElectionTimer();
+      timer.onStepDown();
     }
     role = next;
   }
@@ -322,7 +311,7 @@ final class NodeState {
     }
     currentTerm = term;
     votedFor = null;
-    hasTurns = false;
+    timer.onNewTerm();
   }
 
   /** Follows a fork of the log. The term of the fork may be lower than the current one. */
@@ -334,8 +323,7 @@ final class NodeState {
       votedFor = null;
     }
     contact.forget();
-    hasTurns = false;
-    timeouts = 0;
+    timer.onNewFork();
     removedAt = 0;
   }
 
@@ -343,14 +331,9 @@ final class NodeState {
   void hear(NodeId leader) {
     quiescentFollower.onLeader(leader);
     contact.hear(leader, now, promise());
-    timeouts = 0;
     removedAt = 0;
     ended = null;
-    electionTimeoutExtension.onLeaderKnown();
-    succession = new Succession(leader, logId.group().value() + currentTerm);
-    hasTurns = options.electsByTurns() && options.electionTimers();
-    hasYielded = false;
-    awaitTurn();
+    timer.onLeaderHeard(new Succession(leader, logId.group().value() + currentTerm));
   }
 
   /**
@@ -370,89 +353,8 @@ final class NodeState {
     return options.lease() ? options.electionTimeout() : 0;
   }
 
-  /**
-   * Starts a new election timeout. It is a random time from T to 2T (paper §5.2), plus T for each
-   * voter with a higher priority. This addition halves with each timeout that ends without a
-   * leader, so that the other voters get their turn if the preferred ones are gone (E27).
-   */
-  void restartElectionTimer() {
-    if (!options.electionTimers()) {
-      electionDeadline = Long.MAX_VALUE;
-      timerStartedAt = now;
-      return;
-    }
-    long delayNanos = (long) (preferred() >> Math.min(timeouts, 30)) * options.electionTimeout();
-    // A server that restarts with a shorter timeout still keeps its earlier, longer promise.
-    earliestElection =
-        Math.max(now + options.electionTimeout(), contact.promisedUntil()) + delayNanos;
-    electionDeadline = earliestElection + random.nextLong(options.electionTimeout());
-  }
-
-  /** Starts a new election timeout, which ends with this server's turn if it still has one. */
-  void awaitTurn() {
-    restartElectionTimer();
-    if (isFirstAttempt()) {
-      electionDeadline = turn(/* followsTimeout= */ true);
-    }
-  }
-
-  /** Begins the turns as soon as this server's promise allows, because the leader is gone. */
-  void hastenTurn() {
-    if (isFirstAttempt() && !hasYielded) {
-      long delayNanos = preferred() * (options.electionTimeout() / 4);
-      earliestElection = Math.max(now, contact.promisedUntil()) + delayNanos;
-      electionDeadline = Math.min(electionDeadline, turn(contact.isPromised(now)));
-    }
-  }
-
-  /**
-   * Returns the time of this server's turn. Timeouts and promises end a little later on some
-   * voters, so a turn after them waits for a tenth of its length. The end of a process needs no
-   * such wait, because a voter answers again when it learns of it.
-   */
-  private long turn(boolean followsTimeout) {
-    List<NodeId> voters = configuration().voters();
-    long length = Succession.length(voters, options.electionTimeout(), options.heartbeatInterval());
-    long start = earliestElection + (followsTimeout ? length / 10 : 0);
-    return start + succession.turnOf(self, voters) * length;
-  }
-
-  /** Returns whether this server waits for its turn, or asks for pre-votes in it. */
-  boolean isFirstAttempt() {
-    return hasTurns && timeouts == (role instanceof Role.PreCandidate ? 1 : 0);
-  }
-
-  /** Starts the timeout of an election in which this server has voted. Slow disks extend it. */
-  void awaitVotes() {
-    restartElectionTimer();
-    if (options.electionTimers()) {
-      long spread = electionTimeoutExtension.spread();
-      electionDeadline +=
-          electionTimeoutExtension.extension() + (spread > 0 ? random.nextLong(spread) : 0);
-    }
-  }
-
-  /** Drops the random part of a running election timeout, which only keeps rivals apart. */
-  void skipRandomWait() {
-    if (electionDeadline != Long.MAX_VALUE) {
-      electionDeadline = Math.min(electionDeadline, Math.max(now, earliestElection));
-    }
-  }
-
-  /**
-   * Brings the next election forward, because the leader is gone. The short delay is random, so
-   * that two servers seldom ask for votes at the same time. Preferred voters begin earlier.
-   */
-  void hastenElection() {
-    if (options.electionTimers()) {
-      long quarter = Math.max(1, options.electionTimeout() / 4);
-      long wait = random.nextLong(quarter) + preferred() * quarter;
-      electionDeadline = Math.min(electionDeadline, now + wait);
-    }
-  }
-
-  /** Returns the number of voters that should lead rather than this server. */
-  int preferred() {
+  @Override
+  public int preferred() {
     ClusterConfiguration configuration = configuration();
     if (diskFull || applyStall.isStuck(now) || options.witness()) {
       return Math.max(0, configuration.voters().size() - 1);
@@ -464,6 +366,11 @@ final class NodeState {
         && configuration.voters().contains(ended)
         && configuration.member(ended).priority() > configuration.member(self).priority();
     return localMembership().higherPriorities() - (hasPreferredEnded ? 1 : 0);
+  }
+
+  /** Notes that the process of a server has ended, which matters if it is the leader. */
+  void onProcessEnded(NodeId server) {
+    ended = server.equals(role.leader()) ? server : ended;
   }
 
   /** Asks for a new snapshot of the state machine. A witness has none, so it asks for nothing. */

@@ -125,9 +125,9 @@ final class Quiescence {
       end();
       if (state.options.electionTimers()
           && state.role.leader() == null
-          && state.electionDeadline == Long.MAX_VALUE) {
+          && !state.timer.isRunning()) {
         // A later term has ended the leadership that this server relied on.
-        state.restartElectionTimer();
+        state.timer.restart();
       }
     } else if (isWanted()) {
       // Each message other than an answer to a heartbeat shows that its sender needs something.
@@ -199,7 +199,7 @@ final class Quiescence {
     return leader != null
         && members.contains(leader)
         && state.options.quiescence()
-        && (state.quiescentFollower.isQuiescent() || state.electionDeadline == Long.MAX_VALUE);
+        && (state.quiescentFollower.isQuiescent() || !state.timer.isRunning());
   }
 
   /**
@@ -219,7 +219,7 @@ final class Quiescence {
         && !state.digestStatus.isMarkedDiverged()
         && state.quiescentFollower.agree();
     if (agrees) {
-      state.electionDeadline = Long.MAX_VALUE;
+      state.timer.stop();
     }
     return agrees;
   }

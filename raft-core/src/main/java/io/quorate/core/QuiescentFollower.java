@@ -86,7 +86,7 @@ final class QuiescentFollower {
     }
     if (doubtedAt < 0) {
       doubtedAt = state.now;
-      state.restartElectionTimer();
+      state.timer.restart();
     }
     if (candidate.equals(known) || state.now - doubtedAt >= state.options.electionTimeout()) {
       return false;

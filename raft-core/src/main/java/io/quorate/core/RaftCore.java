@@ -248,7 +248,7 @@ public final class RaftCore {
         voting.onLeaderGone();
       }
     } else if (input instanceof Input.ForgetLeader forget) {
-      state.ended = forget.leader().equals(state.role.leader()) ? forget.leader() : state.ended;
+      state.onProcessEnded(forget.leader());
       election.onForgetLeader(forget.leader());
       voting.onLeaderGone();
     } else if (input instanceof Input.BytesArriving arriving) {
@@ -310,9 +310,9 @@ public final class RaftCore {
       membership.onTime(leader);
       quorumCheck.onTime(leader);
     } else if (!(state.role instanceof Leader)) {
-      int timeouts = state.timeouts;
+      int timeouts = state.timer.timeouts();
       election.onTime();
-      if (state.timeouts > timeouts) {
+      if (state.timer.timeouts() > timeouts) {
         voteResponseHints.askAboutRemoval();
       }
     }
@@ -412,7 +412,7 @@ public final class RaftCore {
 
   /** Returns the end of the election timeout of a server that does not lead. */
   public long electionDeadline() {
-    return state.electionDeadline;
+    return state.timer.deadline();
   }
 
   /** Returns whether this server is the leader of this term. */

@@ -31,9 +31,9 @@ record SlowLinkRules(NodeState state, QuorumCheck quorumCheck, RelaySource relay
       }
     } else if (from.equals(state.role.leader())
         // A quiescent follower has no timer, and must not get one.
-        && state.electionDeadline != Long.MAX_VALUE
+        && state.timer.isRunning()
         && state.contact.hearBytes(state.now, limit())) {
-      state.awaitTurn();
+      state.timer.awaitTurn();
     }
   }
 

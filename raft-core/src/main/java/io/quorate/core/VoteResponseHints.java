@@ -77,9 +77,10 @@ final class VoteResponseHints {
       return;
     }
     if (!state.options.electionTimers()) {
-      state.restartElectionTimer();
+      state.timer.restart();
     }
-    if (state.timeouts > PROMPT_QUESTIONS && state.timeouts % PROMPT_QUESTIONS != 0) {
+    if (state.timer.timeouts() > PROMPT_QUESTIONS
+        && state.timer.timeouts() % PROMPT_QUESTIONS != 0) {
       return;
     }
     Set<NodeId> asked = new TreeSet<>(state.otherVoters());

@@ -4,14 +4,12 @@ package io.quorate.core;
 import io.quorate.core.Role.Follower;
 import io.quorate.core.Role.Leader;
 import io.quorate.core.Role.PreCandidate;
-import io.quorate.core.quorum.Succession;
 import io.quorate.message.PreVote;
 import io.quorate.message.PreVoteResponse;
 import io.quorate.message.RequestVote;
 import io.quorate.message.RequestVoteResponse;
 import io.quorate.model.EntryId;
 import io.quorate.model.NodeId;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,25 +45,10 @@ final class Voting {
 
   void onPreVote(PreVote request) {
     askedAt = state.now;
-    // On slow links and disks an election outlasts a turn, so the next turn would split the votes.
-    // A server yields only once, because the candidate may be unable to hear the answers (E31).
-    if (answer(request) && state.isFirstAttempt() && !state.hasYielded && isAhead(request)) {
-      state.hasYielded = true;
-      state.timeouts = 0;
+    boolean hasOtherLog = !request.last().equals(state.log.last());
+    if (answer(request) && state.timer.yieldTo(request.from(), hasOtherLog)) {
       state.become(new Follower(state.role.leader()));
-      long half = state.options.electionTimeout() / 2 + 1;
-      long end = state.now + half + state.random.nextLong(half);
-      state.electionDeadline = Math.max(state.electionDeadline, end);
     }
-  }
-
-  /** Returns whether an acceptable candidate is ahead in time, in its log or in the ring. */
-  private boolean isAhead(PreVote request) {
-    List<NodeId> voters = state.configuration().voters();
-    Succession ring = state.succession;
-    return state.timeouts == 0
-        || !request.last().equals(state.log.last())
-        || ring.turnOf(request.from(), voters) < ring.turnOf(state.self, voters);
   }
 
   /** Answers a candidate again that noticed the loss earlier, and may have given up since. */
@@ -115,15 +98,15 @@ final class Voting {
   private void onCandidateBehind(NodeId candidate) {
     if (state.options.witness()) {
       // Perhaps no other server can win, and witnesses usually wait longer than others.
-      state.hastenElection();
+      state.timer.hastenElection();
     } else if (hasNoRivalBut(candidate)) {
-      state.skipRandomWait();
+      state.timer.skipRandomWait();
     }
   }
 
   /** Returns whether this server has a leader that no third voter could replace. */
   private boolean hasNoRivalBut(NodeId candidate) {
-    NodeId leader = state.isFirstAttempt() ? state.succession.leader() : state.role.leader();
+    NodeId leader = state.timer.isFirstAttempt() ? state.timer.lastLeader() : state.role.leader();
     return state.role instanceof Follower
         && leader != null
         && state.configuration().allVoters().stream()
@@ -168,13 +151,13 @@ final class Voting {
       if (state.role instanceof PreCandidate) {
         state.become(new Follower(null));
       }
-      state.restartElectionTimer();
+      state.timer.restart();
       state.persistence.promise(response);
       voteOnItsWay = state.currentTerm;
-      state.electionTimeoutExtension.onVoted(state.now);
+      state.timer.extension.onVoted(state.now);
     } else {
       if (request.term() == state.currentTerm && state.self.equals(state.votedFor)) {
-        state.electionTimeoutExtension.onRival();
+        state.timer.extension.onRival();
       }
       state.send(response);
     }
@@ -212,8 +195,8 @@ final class Voting {
       // The candidate receives the vote only now. With a slow disk, the timeout that began when
       // this server decided could end before the candidate becomes the leader (E6).
       voteOnItsWay = 0;
-      state.electionTimeoutExtension.onDurable(state.now);
-      state.awaitVotes();
+      state.timer.extension.onDurable(state.now);
+      state.timer.awaitVotes();
     }
   }
 }

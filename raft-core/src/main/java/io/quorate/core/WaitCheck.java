@@ -270,7 +270,8 @@ final class WaitCheck {
   /** Stops protecting a distrusted leader from a candidate of a later term. */
   void onCandidate() {
     if (leaveLeader()) {
-      state.hastenElection(); // This server may have received an entry that the candidate lacks.
+      state.timer
+          .hastenElection(); // This server may have received an entry that the candidate lacks.
     }
   }
 

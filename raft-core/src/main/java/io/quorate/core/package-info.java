@@ -35,7 +35,7 @@
  *
  * <pre>
  *   §3.3   terms                  Receiving
- *   §3.4   leader election        Election, VoteTally, Voting (also the pre-vote of §9.6)
+ *   §3.4   leader election        ElectionTimer, Election, Voting (also the pre-vote of §9.6)
  *   §3.5   log replication        LeaderLog, Replication, Progress, Appending, Acknowledgements
  *   §3.6   safety                 Voting, CommitRule, Quorum, Applying
  *   §3.8   persisted state        Persistence, RaftLog

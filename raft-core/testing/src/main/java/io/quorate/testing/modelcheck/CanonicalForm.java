@@ -36,25 +36,18 @@ final class CanonicalForm {
    * Fields that do not influence the behaviour of a server, because no time passes in the model.
    */
   private static final Map<String, List<String>> IGNORED = Map.ofEntries(
-      // The options never change, and all random numbers are equal. The number of timeouts only
-      // makes the next election timeout shorter, and slow votes only make it longer. The time of
-      // entries decides nothing. The admission only delays the news of a removal. No election goes
-      // by turns.
+      // The options never change, and all random numbers are equal. The time of entries decides
+      // nothing. The admission only delays the news of a removal.
       entry(
           "NodeState",
           List.of(
-              "options",
-              "random",
-              "now",
-              "electionDeadline",
-              "earliestElection",
-              "succession",
-              "timeouts",
-              "electionTimeoutExtension",
-              "admission",
-              "placedIn",
-              "localMembership",
-              "clocks")),
+              "options", "random", "now", "admission", "placedIn", "localMembership", "clocks")),
+      // The number of timeouts only makes the next one shorter, and slow votes only make it longer.
+      // No election goes by turns.
+      entry(
+          "ElectionTimer",
+          List.of(
+              "options", "random", "deadline", "earliest", "succession", "timeouts", "extension")),
       // A server's clock moves only for its own heartbeats. The next heartbeat is always one
       // interval away, and all heartbeats of a run together take far less time than an election
       // timeout.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.core;
+package io.quorate.core.clock;
 
 /**
  * Knows how much longer an election must last because the disks are slow. A voter writes its vote
@@ -14,7 +14,7 @@ package io.quorate.core;
  * most twice {@code maxWriteStall}, and ends when a leader is known. If the disks stay slow and the
  * votes are divided, a random wait of up to four extensions keeps the rivals apart.
  */
-final class ElectionTimeoutExtension {
+public final class ElectionTimeoutExtension {
   /** Number of extensions over which rivals spread their timeouts. */
   private static final int SPREAD = 4;
 
@@ -43,13 +43,13 @@ final class ElectionTimeoutExtension {
   /** Term of the last election whose late votes have doubled the extension. */
   private long doubledFor;
 
-  ElectionTimeoutExtension(long electionTimeout, long maxWriteStall) {
+  public ElectionTimeoutExtension(long electionTimeout, long maxWriteStall) {
     this.timeout = electionTimeout;
     this.limit = 2 * Math.min(maxWriteStall, Long.MAX_VALUE / 16);
   }
 
   /** Returns the time by which this server extends the timeout of an election in which it votes. */
-  long extension() {
+  public long extension() {
     return Math.min(limit, Math.max(forOwnDisk, forOtherDisks));
   }
 
@@ -58,23 +58,23 @@ final class ElectionTimeoutExtension {
    * the votes if they begin within the time of one write. The usual random part of a timeout is
    * shorter than a slow write, so they would do that in every term.
    */
-  long spread() {
+  public long spread() {
     return hasRival && slowTimes > 1 ? SPREAD * extension() : 0;
   }
 
   /** Notes that another candidate campaigns in the same term as this server. */
-  void onRival() {
+  public void onRival() {
     hasRival = true;
   }
 
   /** Notes that this server has voted, for itself or for another candidate. */
-  void onVoted(long now) {
+  public void onVoted(long now) {
     isWriting = true;
     votedAt = now;
   }
 
   /** Notes that the vote is on disk. Returns false if that was known already. */
-  boolean onDurable(long now) {
+  public boolean onDurable(long now) {
     if (!isWriting) {
       return false;
     }
@@ -88,12 +88,12 @@ final class ElectionTimeoutExtension {
   }
 
   /** Notes that the timeout of this candidate has ended without a result. */
-  void onGivenUp(long term) {
+  public void onGivenUp(long term) {
     givenUp = givenUp == 0 ? term : givenUp;
   }
 
   /** Notes a vote for this server in an election that has ended. */
-  void onLateVote(long term) {
+  public void onLateVote(long term) {
     if (givenUp > 0 && term >= givenUp && term > doubledFor) {
       doubledFor = term;
       forOtherDisks = 2 * Math.max(extension(), timeout);
@@ -102,7 +102,7 @@ final class ElectionTimeoutExtension {
   }
 
   /** Forgets the evidence, because an election has had a result. */
-  void onLeaderKnown() {
+  public void onLeaderKnown() {
     forOwnDisk = 0;
     forOtherDisks = 0;
     slowTimes = 0;
