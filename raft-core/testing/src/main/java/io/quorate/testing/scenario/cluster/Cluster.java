@@ -140,7 +140,8 @@ public final class Cluster {
     }
     NodeConfig config = node.setup().config();
     Member member = new Member("", node.diskId(), config.priority);
-    return config.witness ? member.withVersion(Member.EVERY_VERSION) : member;
+    // A real witness is marked only once it has announced itself.
+    return config.witness && !config.production ? member.withVersion(Member.EVERY_VERSION) : member;
   }
 
   public NamedSessions sessions() {

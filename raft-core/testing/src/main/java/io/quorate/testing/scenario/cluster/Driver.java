@@ -6,10 +6,14 @@ import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
 import io.quorate.core.api.ReadRequest;
+import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.InstallSnapshot;
 import io.quorate.message.Message;
+import io.quorate.model.Announcement;
+import io.quorate.model.DiskOrigin;
 import io.quorate.model.EntryId;
 import io.quorate.model.LogEntry;
+import io.quorate.model.Member;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import io.quorate.testing.invariant.LogImage;
@@ -17,6 +21,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,10 +86,10 @@ public final class Driver {
   }
 
   /** Crashes a node, which loses its memory and its disk. */
-  public void wipe(Node node) {
+  public void wipe(Node node, DiskOrigin next) {
     node.crash();
     cluster.network().crashed(node.id());
-    node.wipe();
+    node.wipe(next);
     observer.wiped(node);
     afterStep.run();
   }
@@ -104,7 +109,7 @@ public final class Driver {
   }
 
   /** Feeds one input to a node and completes the work that follows from it. */
-  void feedAndSettle(Node node, Input input) {
+  public void feedAndSettle(Node node, Input input) {
     feed(node, input);
     settle();
   }
@@ -131,6 +136,11 @@ public final class Driver {
     }
   }
 
+  /** Delivers a late copy of a message that a core has sent. */
+  public void repeat(Message message) {
+    deliver(List.of(new MessageInFlight(message, false, null)));
+  }
+
   /**
    * Delivers messages in one moment. Each receiver reads all of its messages before it reacts. A
    * message is lost if its receiver is down.
@@ -148,11 +158,26 @@ public final class Driver {
       if (node == null || !node.isUp()) {
         cluster.network().lose(message);
       } else {
-        inputs.computeIfAbsent(node, any -> new ArrayList<>()).add(receive(node, message));
+        List<Input> own = inputs.computeIfAbsent(node, any -> new ArrayList<>());
+        if (message.message() instanceof AppendEntriesResponse answer) {
+          announce(node, own);
+          announce(cluster.node(answer.from()), own);
+        }
+        own.add(receive(node, message));
       }
     }
     inputs.forEach(this::feed);
     settle();
+  }
+
+  /**
+   * Tells a leader that a real server is a witness, which its runtime repeats until it is known.
+   */
+  private static void announce(Node member, List<Input> toLeader) {
+    if (member.setup().config().production && member.setup().config().witness) {
+      toLeader.add(new Input.Announced(
+          member.id(), new Announcement("", new TreeMap<>(), Member.EVERY_VERSION)));
+    }
   }
 
   private Input receive(Node node, MessageInFlight received) {

@@ -50,6 +50,7 @@ public final class Node {
   private boolean paused;
   private boolean stopped;
   private int lostDisks;
+  private DiskOrigin origin = DiskOrigin.JOIN;
   private long starts;
   private long clock;
   private long lastSequence;
@@ -137,7 +138,7 @@ public final class Node {
   long diskId() {
     return lostDisks == 0 && setup.isBootstrapped()
         ? DiskOrigin.BOOTSTRAP.diskId(DiskOrigin.MIN_DRAWN)
-        : DiskOrigin.JOIN.diskId(DiskOrigin.MIN_DRAWN * (1 + lostDisks));
+        : origin.diskId(DiskOrigin.MIN_DRAWN * (1 + lostDisks));
   }
 
   /** Draws new election timeouts. Called after the options have changed. */
@@ -174,7 +175,8 @@ public final class Node {
   }
 
   /** Replaces the disk with an empty one. */
-  void wipe() {
+  void wipe(DiskOrigin next) {
+    origin = next;
     lostDisks++;
     disk = Disk.empty(diskId());
   }

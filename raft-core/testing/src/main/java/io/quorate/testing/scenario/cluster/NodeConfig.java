@@ -27,6 +27,10 @@ public final class NodeConfig {
   public boolean checkQuorum = true;
   public boolean stickiness = true;
   public boolean turns;
+  public boolean quiescence;
+
+  /** The node has the remaining defaults of a real server, and changes the members like one. */
+  public boolean production;
 
   /** The leader leaves a joint configuration automatically. The default is true. */
   public boolean autoLeave = true;
@@ -55,10 +59,17 @@ public final class NodeConfig {
       options.maxInflightAppends = maxInflight;
       options.maxBatchEntries = maxBatch;
       options.leaseShare = lease ? 0.9 : 0;
-      // A late or held write changes the order of events, but no timeout.
-      options.maxWriteStall = Long.MAX_VALUE / 4;
-      options.waitsForSlowVotes = false;
-      options.electsByTurns = turns;
+      options.electsByTurns = turns || production;
+      options.quiescence = quiescence;
+      if (production) {
+        options.requestTimeout = 10_000 * MILLISECOND;
+        options.commitDelay = 5 * MILLISECOND;
+        options.thriftWindow = 32;
+      } else {
+        // A late or held write changes the order of events, but no timeout.
+        options.maxWriteStall = Long.MAX_VALUE / 4;
+        options.waitsForSlowVotes = false;
+      }
       options.relayFrom = copyFrom;
       options.witness = witness;
     });

@@ -34,6 +34,8 @@ final class ScenarioEffects {
   void perform(Node node, Effect effect, long moment) {
     if (effect instanceof Effect.Send send) {
       send(node, send.messages());
+    } else if (effect instanceof Effect.SendCheck check) {
+      cluster.network().send(check.message(), null);
     } else if (effect instanceof Effect.Persist persist) {
       persist(node, persist, moment);
     } else if (effect instanceof Effect.Apply apply) {
@@ -128,8 +130,11 @@ final class ScenarioEffects {
   }
 
   private Input restore(Node node, Snapshot snapshot) {
-    node.machine().restore(snapshot);
-    observer.restored(node, snapshot);
+    // A witness may have kept a newer snapshot meanwhile.
+    if (!node.setup().config().witness || snapshot.index() > node.appliedIndex()) {
+      node.machine().restore(snapshot);
+      observer.restored(node, snapshot);
+    }
     node.requests().onRestored(snapshot.index(), node.clock());
     return new Input.Restored(snapshot.index());
   }

@@ -46,6 +46,11 @@ public final class TrackedChange implements ChangeRequest {
   }
 
   @Override
+  public boolean isChecked() {
+    return change.procedure().catchesUp();
+  }
+
+  @Override
   public NavigableMap<NodeId, Long> knownDisks() {
     return knownDisks;
   }

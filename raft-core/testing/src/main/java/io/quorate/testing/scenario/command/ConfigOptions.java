@@ -18,6 +18,8 @@ final class ConfigOptions {
       option("prevote", ValueKinds.ON_OFF, (config, on) -> config.preVote = on),
       option("checkquorum", ValueKinds.ON_OFF, (config, on) -> config.checkQuorum = on),
       option("turns", ValueKinds.ON_OFF, (config, on) -> config.turns = on),
+      option("quiescence", ValueKinds.ON_OFF, (config, on) -> config.quiescence = on),
+      option("production", ValueKinds.ON_OFF, (config, on) -> config.production = on),
       option("stickiness", ValueKinds.ON_OFF, (config, on) -> config.stickiness = on),
       option("election", ValueKinds.DURATION, (config, nanos) -> config.election = nanos),
       option("timeout", ValueKinds.DURATION, (config, nanos) -> config.timeout = nanos),

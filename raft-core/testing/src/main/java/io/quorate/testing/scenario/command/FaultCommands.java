@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.scenario.command;
 
+import io.quorate.core.api.Input;
+import io.quorate.model.DiskOrigin;
+import io.quorate.model.NodeId;
 import io.quorate.testing.scenario.cluster.Driver;
 import io.quorate.testing.scenario.cluster.Node;
 import io.quorate.testing.scenario.cluster.WorkQueue;
 import io.quorate.testing.scenario.syntax.GivenOptions;
 import io.quorate.testing.scenario.syntax.LineOption;
+import io.quorate.testing.scenario.syntax.NodeRef;
 import io.quorate.testing.scenario.syntax.SyntaxException;
 import io.quorate.testing.scenario.syntax.ValueKinds;
 import io.quorate.testing.scenario.syntax.Words;
@@ -17,6 +21,9 @@ import java.util.function.Function;
 /** Commands that slow down, break, stop and restart nodes, disks and state machines. */
 final class FaultCommands {
   private static final LineOption<Integer> COUNT = LineOption.of("count", ValueKinds.COUNT);
+  private static final LineOption<Boolean> SEEDS = LineOption.of("seeds", ValueKinds.ON_OFF);
+  private static final LineOption<List<NodeId>> MEMBERS =
+      LineOption.of("members", ValueKinds.NAMES);
 
   private FaultCommands() {}
 
@@ -29,8 +36,8 @@ final class FaultCommands {
     parsers.put(
         "crash", words -> onNodes(words, (context, node) -> context.driver().crash(node)));
     parsers.put("restart", FaultCommands::restart);
-    parsers.put(
-        "wipe", words -> onNodes(words, (context, node) -> context.driver().wipe(node)));
+    parsers.put("wipe", FaultCommands::wipe);
+    parsers.put("lost", FaultCommands::lost);
     parsers.put("pause", words -> onNodes(words, (context, node) -> node.setPaused(true)));
     parsers.put("resume", words -> onNodes(words, (context, node) -> node.setPaused(false)));
     parsers.put(
@@ -42,6 +49,18 @@ final class FaultCommands {
       throws SyntaxException {
     NodeSelection nodes = NodeSelection.take(words, List.of());
     return context -> context.nodes(nodes).forEach(node -> action.accept(context, node));
+  }
+
+  private static ScenarioCommand wipe(Words words) throws SyntaxException {
+    NodeSelection nodes = NodeSelection.take(words, List.of());
+    DiskOrigin next = words.options(SEEDS).get(SEEDS, false) ? DiskOrigin.SEEDS : DiskOrigin.JOIN;
+    return context -> context.nodes(nodes).forEach(node -> context.driver().wipe(node, next));
+  }
+
+  private static ScenarioCommand lost(Words words) throws SyntaxException {
+    NodeRef name = words.take(ValueKinds.NODE);
+    Input lost = new Input.MembersLost(words.options(MEMBERS).get(MEMBERS, List.of()));
+    return context -> context.driver().feedAndSettle(context.node(name), lost);
   }
 
   private static ScenarioCommand disk(Words words) throws SyntaxException {

@@ -33,6 +33,7 @@ final class MembershipCommands {
   private static final LineOption<List<NodeRef>> DEMOTE = LineOption.of("demote", ValueKinds.NODES);
   private static final LineOption<List<NodeRef>> REMOVE = LineOption.of("remove", ValueKinds.NODES);
   private static final LineOption<Boolean> JOINT = LineOption.of("joint", ValueKinds.ON_OFF);
+  private static final LineOption<Boolean> CHECKED = LineOption.flag("checked");
   private static final LineOption<Long> UP_TO = LineOption.required("upto", ValueKinds.NUMBER);
 
   private MembershipCommands() {}
@@ -49,9 +50,11 @@ final class MembershipCommands {
   private static ScenarioCommand change(Words words) throws SyntaxException {
     NodeRef name = words.take(ValueKinds.NODE);
     if (words.skip("leave")) {
-      return context -> ask(context, context.node(name), MembershipChange.NONE.leaveJoint());
+      return context -> ask(
+          context, context.node(name), MembershipChange.NONE.withoutCatchingUp().leaveJoint());
     }
-    GivenOptions options = words.options(ADD_VOTER, ADD_LEARNER, PROMOTE, DEMOTE, REMOVE, JOINT);
+    GivenOptions options =
+        words.options(ADD_VOTER, ADD_LEARNER, PROMOTE, DEMOTE, REMOVE, JOINT, CHECKED);
     return context -> {
       Node node = context.node(name);
       ask(context, node, change(context, options, node.setup().config().autoLeave));
@@ -59,14 +62,17 @@ final class MembershipCommands {
   }
 
   private static void ask(ScenarioContext context, Node node, MembershipChange what) {
-    TrackedChange change = new TrackedChange(what, knownDisks(context, what));
+    boolean isReal = node.setup().config().production;
+    TrackedChange change =
+        new TrackedChange(what, isReal ? new TreeMap<>() : knownDisks(context, what));
     context.cluster().changing(change);
     context.refused(context.client().change(node, change));
   }
 
   private static MembershipChange change(
       ScenarioContext context, GivenOptions options, boolean autoLeave) {
-    MembershipChange change = MembershipChange.NONE.withoutCatchingUp();
+    MembershipChange change =
+        options.has(CHECKED) ? MembershipChange.NONE : MembershipChange.NONE.withoutCatchingUp();
     for (NodeId node : ids(context, options, ADD_VOTER)) {
       change = joining(context, change.addVoter(node), node);
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.scenario.command;
 
+import io.quorate.message.InstallSnapshot;
 import io.quorate.model.NodeId;
 import io.quorate.testing.scenario.cluster.Link;
 import io.quorate.testing.scenario.cluster.MessageFilter;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** Commands that move and hold messages, and that cut and repair links. */
 final class NetworkCommands {
   private static final LineOption<Integer> COUNT = LineOption.of("count", ValueKinds.COUNT);
+  private static final LineOption<Integer> NTH = LineOption.of("nth", ValueKinds.COUNT);
   private static final LineOption<Boolean> TOGETHER = LineOption.flag("together");
 
   private NetworkCommands() {}
@@ -34,6 +36,7 @@ final class NetworkCommands {
         "duplicate", words -> onMessages(words, (context, m) -> network(context).duplicate(m)));
     parsers.put(
         "delay", words -> onMessages(words, (context, m) -> network(context).delay(m)));
+    parsers.put("repeat", NetworkCommands::repeat);
     parsers.put("hold", NetworkCommands::hold);
     parsers.put("release", NetworkCommands::release);
     parsers.put("partition", NetworkCommands::partition);
@@ -85,6 +88,18 @@ final class NetworkCommands {
         together != null && options.has(TOGETHER) ? together : action;
     return context ->
         chosen.accept(context, network(context).matching(context.link(link), filter, count));
+  }
+
+  private static ScenarioCommand repeat(Words words) throws SyntaxException {
+    LinkRef link = words.take(ValueKinds.LINK);
+    GivenOptions options = words.options(FilterOptions.with(NTH));
+    return context -> network(context).sent().stream()
+        .filter(context.link(link)::carries)
+        .filter(FilterOptions.filter(options)::matches)
+        .filter(message -> !(message instanceof InstallSnapshot))
+        .skip(options.get(NTH, 1) - 1)
+        .findFirst()
+        .ifPresent(context.driver()::repeat);
   }
 
   private static ScenarioCommand hold(Words words) throws SyntaxException {

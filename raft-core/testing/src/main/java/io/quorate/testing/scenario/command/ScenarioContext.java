@@ -83,7 +83,7 @@ public final class ScenarioContext {
   }
 
   /** Returns the cluster after starting all declared nodes. */
-  Cluster cluster() {
+  public Cluster cluster() {
     for (Node node : declared().real()) {
       if (!node.isCreated()) {
         driver().start(node);
