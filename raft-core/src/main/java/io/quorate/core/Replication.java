@@ -67,7 +67,7 @@ record Replication(
 
   /** Returns false if the follower needs nothing more now. */
   private boolean sendNext(Leader leader, Progress follower) {
-    long last = follower.endOfBatch(limits.lastFor(leader, follower));
+    long last = limits.lastFor(leader, follower);
     long commit = limits.commitFor(follower, follower.nextIndex() - 1);
     switch (snapshots.orFirst(follower, follower.next(state.log, last, commit, state.now))) {
       case ENTRIES -> sendEntries(leader, follower, last);
@@ -104,7 +104,7 @@ record Replication(
 
   private void loadEntries(Progress follower) {
     long next = follower.nextIndex();
-    long last = follower.endOfBatch(next + state.options.maxBatchEntries() - 1);
+    long last = next + state.options.maxBatchEntries() - 1;
     entryFetcher.load(follower.fetch, next, last, state.options.maxBatchBytes());
   }
 

@@ -31,10 +31,6 @@ import org.jspecify.annotations.Nullable;
  * Usually the leader needs two round trips: one refusal, and one message with entries that the
  * follower accepts. If the entries are too large for a probe, it needs a third.
  *
- * <p>A link may lose every large message, and so each repetition of a batch. If the same entry is
- * lost again and again, the leader sends it alone and waits for the answer. Some more single
- * entries follow, and then it tries batches again.
- *
  * <p>Invariants: {@code matchIndex < nextIndex}; for one {@code replicationId}, {@code matchIndex}
  * never falls.
  */
@@ -90,12 +86,6 @@ public final class Progress {
   /** The follower waits for a snapshot. */
   private record Snapshot() implements Mode {}
 
-  /** Number of losses without progress from which the size of a message may be their cause. */
-  private static final int MAX_LOSSES = 3;
-
-  /** Number of entries that then go one by one. Batches are faster if the cause was another. */
-  private static final int SINGLE_ENTRIES = 64;
-
   public final NodeId id;
   public final FollowerContact contact;
   public final FollowerDiskIdentity disk = new FollowerDiskIdentity();
@@ -117,10 +107,6 @@ public final class Progress {
 
   private long matchIndex;
   private long nextIndex;
-
-  // The losses since the last progress, and the last entry that needs a message of its own.
-  private int losses;
-  private long lastSingle;
 
   /** Time at which the follower last accepted a new entry, or at which replication began. */
   private long progressAt;
@@ -215,15 +201,9 @@ public final class Progress {
   /** Returns whether the follower must answer before the leader sends more entries. */
   public boolean isPaused() {
     if (mode instanceof Replicate replicate) {
-      // The entry may be too large even alone. Each one behind it would cause a repetition at once.
-      return replicate.window.isFull() || (losses == MAX_LOSSES && nextIndex > matchIndex + 1);
+      return replicate.window.isFull();
     }
     return !(mode instanceof Probe probe) || probe.sent;
-  }
-
-  /** Returns the index at which the next message must end, which is at most this one. */
-  public long endOfBatch(long last) {
-    return nextIndex <= lastSingle ? Math.min(last, nextIndex) : last;
   }
 
   public boolean isReplicating() {
@@ -285,7 +265,6 @@ public final class Progress {
       matchIndex = index;
       nextIndex = Math.max(nextIndex, index + 1);
       progressAt = now;
-      losses = 0;
     }
     if (mode instanceof Replicate replicate) {
       replicate.window.release(index);
@@ -311,8 +290,6 @@ public final class Progress {
     // refusal of anything else was sent before the follower reached its present state (R6).
     boolean isOld = previous <= matchIndex || (mode instanceof Probe && previous != nextIndex - 1);
     if (!isOld && !(mode instanceof Snapshot)) {
-      losses = Math.min(MAX_LOSSES, losses + (isReplicating() ? 1 : 0));
-      lastSingle = losses == MAX_LOSSES ? matchIndex + SINGLE_ENTRIES : lastSingle;
       long meet = log.lastNotBeyond(
           Math.min(refused.hint().index(), previous - 1), refused.hint().term());
       probe(Math.max(matchIndex, meet) + 1);
@@ -359,7 +336,6 @@ public final class Progress {
   public void restart(long newId, long next) {
     replicationId = newId;
     matchIndex = 0;
-    lastSingle = 0;
     commit.onRestart();
     contact.onRestart();
     disk.onRestart();

@@ -61,9 +61,6 @@ public final class Forwarding {
 
   private static final long MAX_MESSAGE_BYTES = 1 << 20;
 
-  /** Number of commands that go one by one after a batch has been lost twice. */
-  private static final int SINGLE_COMMANDS = 64;
-
   private final CoreHandle coreHandle;
   private final Workers workers;
   private final MessageSender sender;
@@ -79,9 +76,6 @@ public final class Forwarding {
 
   /** Time until which the link is known to be slow rather than lossy. */
   private long queuedUntil;
-
-  /** Number of commands that still need a message each, because the link may lose large ones. */
-  private int singles;
 
   /**
    * Creates an object that has sent nothing.
@@ -185,11 +179,7 @@ public final class Forwarding {
     }
   }
 
-  private int endOfMessage(List<Proposal> proposals, int start) {
-    if (singles > 0) {
-      singles--;
-      return start + 1;
-    }
+  private static int endOfMessage(List<Proposal> proposals, int start) {
     Proposal first = proposals.get(start);
     long bytes = Propose.weight(first.command());
     for (int end = start + 1; end < proposals.size(); end++) {
@@ -280,9 +270,6 @@ public final class Forwarding {
     List<Message> messages = new ArrayList<>();
     long brokenAt = window.brokenAt();
     boolean hasGap = false;
-    if (window.isOvertaken(due) && due.repetitions() > 0 && due.proposals().size() > 1) {
-      singles = SINGLE_COMMANDS;
-    }
     for (ForwardedMessage sent : window.removeFrom(due)) {
       List<Proposal> waiting = sent.waiting(open);
       waiting.forEach(open::onRepeated);
@@ -290,13 +277,9 @@ public final class Forwarding {
       if (hasGap) {
         open.onCommandsMayBeLost();
         waiting.forEach(open::onHeldBack);
-        continue;
-      }
-      for (int start = 0, end; start < waiting.size(); start = end) {
-        end = endOfMessage(waiting, start);
-        List<Proposal> part = waiting.subList(start, end);
-        Propose message = window.next(Route.of(sent.message()), part);
-        await(window, message, part, due.repetitions() + 1);
+      } else if (!waiting.isEmpty()) {
+        Propose message = window.next(Route.of(sent.message()), waiting);
+        await(window, message, waiting, due.repetitions() + 1);
         messages.add(message);
       }
     }

@@ -96,29 +96,6 @@ class CommandOrderTest extends PlayedLeader {
   }
 
   @Test
-  @DisplayName("a batch that is lost again while the leader answers is split, and keeps its order")
-  void lostBatch() {
-    follow();
-    node.propose("x");
-    node.propose("y");
-    onlyRequest();
-    node.workers.pass(100_000_000);
-    onlyRequest();
-    node.workers.pass(200_000_000);
-    assertThat(commands(onlyRequest())).as("for a silent leader").containsExactly("x", "y");
-
-    answer(forward("z"), Result.REFUSED);
-    node.workers.pass(400_000_000);
-    node.workers.pass(PAUSE);
-    List<Propose> singles = sent(Propose.class);
-    assertThat(singles)
-        .map(PlayedLeader::commands)
-        .containsExactly(List.of("x"), List.of("y"), List.of("z"));
-    singles.forEach(this::commit);
-    assertThat(node.applied).containsExactly("x", "y", "z");
-  }
-
-  @Test
   @DisplayName("a command that fails leaves a gap, and does not stop later ones")
   void gap() {
     follow();

@@ -192,20 +192,6 @@ class GrayFaultsTest {
 
   @Test
   @Tag("slow")
-  @DisplayName("a follower catches up although the leader's links lose each batch of entries")
-  void lostEntries() {
-    assertThat(GrayMain.run(System.out::println, "700132").failures()).isEmpty();
-  }
-
-  @Test
-  @Tag("slow")
-  @DisplayName("a follower serves although its links lose each batch of commands")
-  void lostCommands() {
-    assertThat(GrayMain.run(System.out::println, "700834").failures()).isEmpty();
-  }
-
-  @Test
-  @Tag("slow")
   @DisplayName("a server whose requests all fail is not ready if its steps often just reach 2 s")
   void stepsAtTheLimit() {
     assertThat(GrayMain.run(System.out::println, "700063", "700163").failures()).isEmpty();
