@@ -37,6 +37,12 @@ RemoveOne(i) ==
     \E gone \in ConfOf(node[i].log).voters \ {Leaders[t] : t \in 1..Len(Leaders)} :
         ChangeSimply(i, ConfOf(node[i].log).voters \ {gone})
 
+(* Or by this: leaders add or remove one voter. *)
+ChangeOne(i) ==
+    LET voters == ConfOf(node[i].log).voters
+    IN  \E j \in Server : voters # {j} /\
+            ChangeSimply(i, IF j \in voters THEN voters \ {j} ELSE voters \cup {j})
+
 (* Values of Leaders, because a .cfg file cannot contain sequences. *)
 Anybody == <<>>
 OneTwoOneTwo == LET two == CHOOSE pair \in Server \X Server : pair[1] # pair[2]

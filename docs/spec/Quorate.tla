@@ -51,6 +51,9 @@ Protections == {
     "one voter at a time",                                  \* M7
     "a joint quorum has both majorities",                   \* M8
     "a joint configuration commits before it is left",      \* M9
+    "a removed voter campaigns until the commit",           \* M41
+    "a removal proves the commit of the change before",     \* M41
+    "a learner gets entries after a commit in the term",    \* M41
     \* Reads.tla has these:
     "a commit in the own term before a round",              \* Q1
     "a round counts only its own answers",                  \* Q3
@@ -214,11 +217,15 @@ InTerm(i, t) ==
 
 (* A voter of the newest configuration that it knows to be committed may campaign too. Its log may be *)
 (* the only one that a quorum votes for (§4.2.2).                                                     *)
-MayCampaign(i) ==
-    /\ node[i].role # "leader"
-    /\ LET log == node[i].log
-           committed == Max(node[i].commit + 1, ConfIndex(log)) - 1
-       IN  i \in Voters(ConfOf(log)) \cup Voters(ConfOf(Prefix(log, committed)))
+HasMandate(i) ==
+    LET log == node[i].log
+        committed == IF Keeps("a removal proves the commit of the change before")
+                     THEN Max(node[i].commit + 1, ConfIndex(log)) - 1 ELSE node[i].commit
+    IN  \/ i \in Voters(ConfOf(log))
+        \/ /\ i \in Voters(ConfOf(Prefix(log, committed)))
+           /\ Keeps("a removed voter campaigns until the commit")
+
+MayCampaign(i) == node[i].role # "leader" /\ HasMandate(i)
 
 (* Pre-Vote (§9.6): a server asks whether it could win, and stays in its term. *)
 AskForPreVotes(i) ==
@@ -327,10 +334,25 @@ IsSlice(t, previous, count, c) ==
     /\ previous + count <= Len(led[t].log)
     /\ c <= led[t].commit
 
+(* Whether the leader of term t sends entry n to server i (SendLimits). A server that cannot campaign *)
+(* must never have a better log than all that can (M41).                                              *)
+WithinSendLimits(i, t, n) ==
+    LET log == led[t].log
+        at == ConfIndex(log)
+    IN  \/ i \in Voters(ConfOf(log))
+        \/ /\ \/ TermAt(log, led[t].commit) = t
+              \/ ~Keeps("a learner gets entries after a commit in the term")
+           /\ at <= led[t].commit \/ n < at \/ i \notin Voters(ConfOf(Prefix(log, at - 1)))
+
+(* Safety must not depend on these limits, because the leaders of earlier releases lack some. So only *)
+(* the checks of Electable replace this operator by WithinSendLimits.                                 *)
+Sends(i, t, n) == TRUE
+
 (* A follower receives entries (Appending). It refuses them if its log lacks the previous entry. A    *)
 (* refusal needs no message here, because the leader can send any part of its log anyway.             *)
 TakeEntries(i, t, previous, count, c) ==
     /\ IsSlice(t, previous, count, c)
+    /\ count = 0 \/ Sends(i, t, previous + count)
     /\ i \notin led[t].by
     /\ t >= node[i].term
     /\ LET n        == [InTerm(i, t) EXCEPT !.role = "follower"]
@@ -498,4 +520,15 @@ AcksAreBacked ==
 OneChangeAtATime ==
     \A log \in Logs : \A n \in 1..Len(log) :
         log[n].conf # NoConf /\ n < ConfIndex(log) => n <= Len(Committed)
+
+(* Any servers that are a quorum of the committed configuration, and of each change that they could   *)
+(* still commit, contain one that may campaign and would get their votes (M41). Timers decide when it *)
+(* does.                                                                                              *)
+Electable ==
+    \A up \in SUBSET Server :
+        LET complete == {i \in up : Holds(node[i].log, Committed)}
+            needed   == {ConfOf(Committed)} \cup {ConfOf(node[i].log) : i \in complete}
+            For(i)   == {j \in up : AtLeastAsUpToDate(Last(node[i].log), Last(node[j].log))}
+        IN  (\A conf \in needed : IsQuorum(up, conf))
+                => \E i \in up : HasMandate(i) /\ IsQuorum(For(i), ConfOf(node[i].log))
 =============================================================================

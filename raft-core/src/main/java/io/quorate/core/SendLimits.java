@@ -15,6 +15,7 @@ import io.quorate.core.progress.Progress;
  *   now?                  thrift holds new entries back for a moment
  *   up to which entry?    none, if another member relays the entries
  *                         none, if the follower's disk is full
+ *                         none for a learner, before an entry of this term is committed
  *                         a voter does not get its own removal before that is committed
  *   which commit index?   none before an entry of this term is committed
  *                         none beyond a command that may still count as failed
@@ -37,13 +38,19 @@ record SendLimits(NodeState state, FullDisks fullDisks, Thrift thrift) {
   }
 
   /**
-   * Returns the index of the last entry that a follower may receive. A voter does not receive the
-   * entry that takes its vote away, nor any later one, before that entry is committed. Otherwise
-   * its log could become the longest one left, and a candidate that needs its vote could not win
-   * (§4.2.3).
+   * Returns the index of the last entry that a follower may receive. A server that cannot campaign
+   * must never have a better log than all that can, because a candidate may need its vote (M41):
+   *
+   * <ul>
+   *   <li>A learner receives nothing before an entry of this term is committed. An earlier leader
+   *       may have appended its promotion, and would be refused for the sake of that entry.
+   *   <li>A voter does not receive the entry that takes its vote away, nor any later one, before
+   *       that entry is committed (§4.2.3).
+   * </ul>
    */
   long lastFor(Leader leader, Progress follower) {
-    if (isRelayed(follower) || !fullDisks.allowEntries(leader, follower)) {
+    boolean isEarly = !state.hasCommittedInTerm() && !state.configuration().isVoter(follower.id);
+    if (isEarly || isRelayed(follower) || !fullDisks.allowEntries(leader, follower)) {
       return follower.nextIndex() - 1;
     }
     boolean losesVote = !state.isConfigurationCommitted()

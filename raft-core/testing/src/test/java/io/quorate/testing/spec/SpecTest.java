@@ -53,6 +53,7 @@ class SpecTest {
               "MaxTerm", "1")),
       new Bounds("Disk", Map.of("MaxTerm", "2", "MaxLog", "2", "MaxWrites", "2")),
       new Bounds("Membership", Map.of("MaxLog", "3", "MaxChanges", "2")),
+      new Bounds("Electable", Map.of("Server", "{s1, s2, s3}")),
       new Bounds("Reads", Map.of("MaxReads", "2")));
 
   /**
@@ -74,6 +75,7 @@ class SpecTest {
   private static final Model DISK = new Model("Disk", Map.of());
   private static final Model MEMBERSHIP = new Model("Membership", Map.of());
 
+  private static final Model ELECTABLE = new Model("Electable", Map.of());
   private static final Model READS = new Model("Reads", Map.of());
 
   /** Two servers campaign in turn. This leaves few enough states to find a late violation. */
@@ -112,6 +114,18 @@ class SpecTest {
           "CommittedSurvives",
           MEMBERSHIP.with("FirstVoters", "{s1, s2, s3}")),
       new Removal("a commit in the own term before a change", "LeaderCompleteness", FOUR_SERVERS),
+      new Removal("a removed voter campaigns until the commit", "Electable", ELECTABLE),
+      new Removal("a removal proves the commit of the change before", "Electable", ELECTABLE),
+      new Removal(
+          "a learner gets entries after a commit in the term",
+          "Electable",
+          ELECTABLE
+              .with("s3", "s3 s4 = s4")
+              .with("Server", "{s1, s2, s3, s4}")
+              .with("FirstVoters", "{s1, s2, s3}")
+              .with("MaxLog", "2")
+              .with("MaxCrashes", "0")
+              .replacing("Reconfigure", "ChangeOne")),
       new Removal("a commit in the own term before a round", "ReadsAreFresh", READS),
       new Removal("a round counts only its own answers", "ReadsAreFresh", READS),
       new Removal("a commit in the own term before a question counts", "ReadsAreFresh", READS),

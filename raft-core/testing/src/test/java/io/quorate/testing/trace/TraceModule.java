@@ -56,6 +56,7 @@ public final class TraceModule {
         "  UsePreVote = TRUE",
         "  InstantDisk = FALSE",
         "  Without = {}",
+        "  Sends <- WithinSendLimits",
         "INVARIANTS ElectionSafety LogMatching LeaderCompleteness StateMachineSafety",
         "  CommittedSurvives OneVoteATerm AcksAreBacked OneChangeAtATime",
         "");
