@@ -156,7 +156,7 @@ final class ElectionTimer {
     }
     long delayNanos = (long) (server.preferred() >> Math.min(timeouts, 30)) * timeout;
     // A server that restarts with a shorter timeout still keeps its earlier, longer promise.
-    earliest = Math.max(server.now() + timeout, contact.promisedUntil()) + delayNanos;
+    earliest = afterPromise(server.now() + timeout) + delayNanos;
     deadline = earliest + random.nextLong(timeout);
   }
 
@@ -206,21 +206,21 @@ final class ElectionTimer {
   /** Begins the turns as soon as this server's promise allows, because the leader is gone. */
   void hastenTurn() {
     if (isFirstAttempt() && phase == Phase.TURNS) {
-      earliest =
-          Math.max(server.now(), contact.promisedUntil()) + server.preferred() * (timeout / 4);
+      earliest = afterPromise(server.now()) + server.preferred() * (timeout / 4);
       deadline = Math.min(deadline, turn(contact.isPromised(server.now())));
     }
   }
 
   /**
    * Brings the next election forward, because the leader is gone. The short delay is random, so
-   * that two servers seldom ask for votes at the same time. Preferred voters begin earlier.
+   * that two servers seldom ask for votes at the same time. Preferred voters begin earlier. A
+   * candidate votes for itself, so the delay begins only when its promise has ended (Q15).
    */
   void hastenElection() {
     if (options.electionTimers()) {
       long quarter = Math.max(1, timeout / 4);
       long wait = random.nextLong(quarter) + server.preferred() * quarter;
-      deadline = Math.min(deadline, server.now() + wait);
+      deadline = Math.min(deadline, afterPromise(server.now()) + wait);
     }
   }
 
@@ -229,6 +229,11 @@ final class ElectionTimer {
     if (isRunning()) {
       deadline = Math.min(deadline, Math.max(server.now(), earliest));
     }
+  }
+
+  /** Returns this time, or the end of the promise to the last leader if that is later. */
+  private long afterPromise(long time) {
+    return Math.max(time, contact.promisedUntil());
   }
 
   /**
