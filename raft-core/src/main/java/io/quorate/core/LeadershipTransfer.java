@@ -181,9 +181,10 @@ final class LeadershipTransfer {
   private static @Nullable NodeId best(
       NodeState state, Leader leader, Predicate<Progress> isSuitable) {
     long oldest = state.now - 3 * state.options.heartbeatInterval();
+    // Two witnesses would hand over to each other too fast for either to be marked as one (W4).
+    ClusterConfiguration known = leader.withWitnesses(state.configuration());
     return leader.followers.stream()
-        .filter(follower ->
-            canLead(state.configuration(), follower.id) && follower.contact.heardAt() >= oldest)
+        .filter(follower -> canLead(known, follower.id) && follower.contact.heardAt() >= oldest)
         .filter(isSuitable)
         .filter(Progress::isIntact)
         .max(Comparator.comparingLong(Progress::readyIndex)

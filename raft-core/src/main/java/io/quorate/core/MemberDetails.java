@@ -6,12 +6,10 @@ import io.quorate.core.Role.Leader;
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
 import io.quorate.core.progress.Progress;
-import io.quorate.model.Announcement;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;
 import io.quorate.model.Member;
 import io.quorate.model.NodeId;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
@@ -56,16 +54,6 @@ record MemberDetails(NodeState state, LeaderLog leaderLog) {
       leader.unwrittenWitnesses.put(announced.member(), announced.announcement());
       leader.unwrittenWitnesses.keySet().retainAll(state.configuration().members());
     }
-  }
-
-  /** Returns a configuration that also knows the witnesses whose announcements are not written. */
-  static ClusterConfiguration withWitnesses(Leader leader, ClusterConfiguration now) {
-    leader.unwrittenWitnesses.keySet().retainAll(now.members());
-    ClusterConfiguration known = now;
-    for (Map.Entry<NodeId, Announcement> witness : leader.unwrittenWitnesses.entrySet()) {
-      known = known.with(witness.getKey(), witness.getValue());
-    }
-    return known;
   }
 
   /**

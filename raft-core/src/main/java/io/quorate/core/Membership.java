@@ -222,7 +222,7 @@ record Membership(NodeState state, LeaderLog leaderLog, MemberDetails details) {
    */
   private static void requireVoterWithState(
       Leader leader, ClusterConfiguration now, MembershipChange change) throws Impossible {
-    Reconfiguration.target(MemberDetails.withWitnesses(leader, now), change);
+    Reconfiguration.target(leader.withWitnesses(now), change);
   }
 
   /** Returns the first configuration on the way to the target. */

@@ -10,6 +10,7 @@ import io.quorate.core.progress.FullDiskFollower;
 import io.quorate.core.progress.Progress;
 import io.quorate.core.quorum.VoteTally;
 import io.quorate.model.Announcement;
+import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import java.util.ArrayList;
@@ -184,6 +185,18 @@ sealed interface Role {
 
     private static @Nullable Progress ifReliable(@Nullable Progress follower) {
       return follower == null || follower.disk.isLost() ? null : follower;
+    }
+
+    /**
+     * Returns a configuration that also knows the witnesses whose announcements are not written.
+     */
+    ClusterConfiguration withWitnesses(ClusterConfiguration now) {
+      unwrittenWitnesses.keySet().retainAll(now.members());
+      ClusterConfiguration known = now;
+      for (Map.Entry<NodeId, Announcement> witness : unwrittenWitnesses.entrySet()) {
+        known = known.with(witness.getKey(), witness.getValue());
+      }
+      return known;
     }
 
     /** Returns whether heartbeats are due. If so, sets the time of the next ones. */

@@ -200,6 +200,22 @@ class MemberKindsTest {
   }
 
   /** Starts a cluster in which n3 has all entries and a full disk. */
+  @Test
+  @DisplayName(
+      "two witnesses that the configuration does not mark yet never hand over to each other")
+  void twoWitnesses() {
+    MixedServers seeds = new MixedServers();
+    seeds.server(N1).isWitness = true;
+    seeds.server(N2).isWitness = true;
+    List.of(N1, N2, N3).forEach(id -> seeds.server(id).start());
+    seeds.server(N3).slow("log-writer", Duration.ofMillis(20));
+
+    seeds.pass(Duration.ofSeconds(10));
+
+    assertThat(seeds.node(N1).status().term()).isLessThanOrEqualTo(2);
+    assertThat(seeds.leaders()).containsExactly(N3);
+  }
+
   private void startWithFullDiskAndAllEntries() {
     start(Kind.VOTER);
     servers.server(N3).setFull(true);
