@@ -165,8 +165,25 @@ final class ElectionTimer {
     deadline = Long.MAX_VALUE;
   }
 
+  /**
+   * Starts the stopped timer, because a request is about to wake the leader. A late heartbeat may
+   * have stopped it for a leader that has returned with an empty disk, and will never campaign. The
+   * timeout is 4T longer, because a request and its answer may be slow.
+   */
+  void awaitWakeUp() {
+    restart();
+    deadline += 4 * timeout;
+  }
+
+  /** Notes bytes of an incomplete message from the leader, which never shorten the timeout. */
+  void onBytes() {
+    long before = deadline;
+    awaitTurn();
+    deadline = Math.max(before, deadline);
+  }
+
   /** Starts a new timeout, which ends with this server's turn if it still has one. */
-  void awaitTurn() {
+  private void awaitTurn() {
     restart();
     if (isFirstAttempt()) {
       deadline = turn(/* followsTimeout= */ true);

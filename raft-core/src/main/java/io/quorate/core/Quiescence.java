@@ -123,11 +123,13 @@ final class Quiescence {
     state.quiescentFollower.after(input, lost);
     if (!(state.role instanceof Leader leader)) {
       end();
-      if (state.options.electionTimers()
-          && state.role.leader() == null
-          && !state.timer.isRunning()) {
-        // A later term has ended the leadership that this server relied on.
-        state.timer.restart();
+      if (state.options.electionTimers() && !state.timer.isRunning()) {
+        if (state.role.leader() == null) {
+          // A later term has ended the leadership that this server relied on.
+          state.timer.restart();
+        } else if (input instanceof Input.Proposals || input instanceof Input.Reads) {
+          state.timer.awaitWakeUp();
+        }
       }
     } else if (isWanted()) {
       // Each message other than an answer to a heartbeat shows that its sender needs something.

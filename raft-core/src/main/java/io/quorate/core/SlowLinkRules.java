@@ -33,7 +33,7 @@ record SlowLinkRules(NodeState state, QuorumCheck quorumCheck, RelaySource relay
         // A quiescent follower has no timer, and must not get one.
         && state.timer.isRunning()
         && state.contact.hearBytes(state.now, limit())) {
-      state.timer.awaitTurn();
+      state.timer.onBytes();
     }
   }
 
