@@ -13,7 +13,9 @@ import io.quorate.model.Internal;
 public enum FailureReason {
   /** No code depends on the reason. */
   OTHER,
-  /** The server lags behind the others, so a client must use another one. */
+  /**
+   * The server lags behind the others or has a fault of its own, so a client must use another one.
+   */
   LAGGING,
   /** The command exceeds {@link RaftConfig#maxCommandBytes}. */
   TOO_LARGE,

@@ -31,6 +31,7 @@ import io.quorate.runtime.read.LeaseReads;
 import io.quorate.runtime.read.PendingFeedRead;
 import io.quorate.runtime.read.PendingRead;
 import io.quorate.runtime.request.CallbackExecutor;
+import io.quorate.runtime.request.FollowerRejections;
 import io.quorate.runtime.request.PendingRequest;
 import io.quorate.runtime.snapshot.PendingSnapshot;
 import io.quorate.runtime.worker.Durations;
@@ -202,7 +203,10 @@ public final class Admission<C, R> {
       return reserve;
     }
     account.meter().failed(overload);
-    throw overload;
+    // The status can wait for the loop, which a thread of the application must not do.
+    throw budget == memory.requestsOfClients && memory.isLogFull()
+        ? FollowerRejections.ofOwnFault(node.core().status(), overload)
+        : overload;
   }
 
   /** Reads on the thread of the applier. */

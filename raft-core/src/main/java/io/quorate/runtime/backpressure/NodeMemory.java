@@ -117,8 +117,7 @@ public final class NodeMemory implements NodeObserver {
    * if this reserve has no room either.
    */
   public boolean reserveUrgent(ByteBudget reserve, long bytes) {
-    boolean isLogFull = unwritten.get() > maxUnwritten || isLogBehind();
-    return (!isLogFull || unwritten.overdraw(bytes)) && reserve.take(bytes);
+    return (!isLogFull() || unwritten.overdraw(bytes)) && reserve.take(bytes);
   }
 
   /**
@@ -139,6 +138,11 @@ public final class NodeMemory implements NodeObserver {
   /** Returns whether written entries may go on counting as unwritten, far from any limit. */
   public boolean canReportsWait() {
     return unwritten.get() <= maxUnwritten / 4 && (server == null || server.canReportsWait());
+  }
+
+  /** Returns whether so many entries wait for this server's disk that it takes no commands. */
+  public boolean isLogFull() {
+    return unwritten.get() > maxUnwritten || isLogBehind();
   }
 
   private boolean isLogBehind() {

@@ -32,6 +32,30 @@ public final class FollowerRejections {
     return backlog.isLagging() ? RaftException.withReason(FailureReason.LAGGING, refusal) : refusal;
   }
 
+  /** Returns the failure for {@link Refusal#STALLED}. */
+  static OverloadedException ofStall(CoreStatus status) {
+    return ofOwnFault(
+        status,
+        new OverloadedException("the state machine of " + status.self() + " makes no progress"));
+  }
+
+  /**
+   * Returns the failure for {@link Refusal#DISK_FULL}, which is a follower's own or the leader's.
+   */
+  static OverloadedException ofFullDisks(CoreStatus status) {
+    return ofOwnFault(status, new OverloadedException(describeFullDisks(status)));
+  }
+
+  /**
+   * Marks a refusal for a fault of this server, so that a client uses another one. That would not
+   * help if this server leads, because the others pass their requests to it.
+   */
+  public static OverloadedException ofOwnFault(CoreStatus status, OverloadedException refusal) {
+    return status.self().equals(status.leader())
+        ? refusal
+        : RaftException.withReason(FailureReason.LAGGING, refusal);
+  }
+
   /** Returns why this server will not answer a read that needs this index, or null if it may. */
   public static @Nullable Refusal toRead(long index, RaftCore core, long now) {
     // Most reads need not wait, and must not pay for the status.

@@ -82,15 +82,9 @@ public final class RefusedRequests {
         }
       }
       case TOO_MANY -> callbacks.fail(request, new OverloadedException(whyOverloaded(request)));
-      case STALLED ->
-        callbacks.fail(
-            request,
-            new OverloadedException(
-                "the state machine of " + coreHandle.status().self() + " makes no progress"));
+      case STALLED -> callbacks.fail(request, FollowerRejections.ofStall(coreHandle.status()));
       case DISK_FULL ->
-        callbacks.fail(
-            request,
-            new OverloadedException(FollowerRejections.describeFullDisks(coreHandle.status())));
+        callbacks.fail(request, FollowerRejections.ofFullDisks(coreHandle.status()));
       case STOPPED -> callbacks.fail(request, request.stopped(stopReason));
     }
   }
