@@ -54,6 +54,7 @@ final class CallDispatcher {
   private final boolean retries;
   private final SessionOpener opener;
   private final ServerMonitor monitor;
+  private final SheddingLog sheddingLog;
   final ParkedWatches parked;
   private final Attempt.Owner onEnd = this::onEnd;
   private final @Nullable Hedging hedging;
@@ -83,6 +84,7 @@ final class CallDispatcher {
     this.retries = retries;
     this.opener = new SessionOpener(sender, timer);
     this.monitor = new ServerMonitor(sender);
+    this.sheddingLog = new SheddingLog(sender.group);
     this.parked = new ParkedWatches(sender, timer, planSweep);
     this.hedging = hedgeAfter == null
         ? null
@@ -546,6 +548,7 @@ final class CallDispatcher {
 
     @Override
     public void shed(CommandCall<?> call) {
+      sheddingLog.onShed(now());
       end(
           call,
           () -> call.giveUp(

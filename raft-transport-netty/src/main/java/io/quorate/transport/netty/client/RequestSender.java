@@ -83,7 +83,7 @@ final class RequestSender {
   final long attemptNanos;
 
   private final EventLoop loop;
-  private final GroupId group;
+  final GroupId group;
   private final ClientServers servers;
   private final IdentityGuard guard;
   private final Prober prober = this::probeOn;
