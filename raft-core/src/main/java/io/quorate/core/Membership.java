@@ -399,6 +399,10 @@ record Membership(NodeState state, LeaderLog leaderLog, MemberDetails details) {
       }
       boolean isReady = catchUp.isDone() && supportsVersion(state.configuration(), catchUp.learner);
       if (!isReady && follower != null && state.now - follower.progressAt() >= maxIdleNanos) {
+        if (catchUp.isDone()) {
+          return catchUp.learner + " has not announced that it supports version "
+              + state.configuration().version() + " of the commands: install a later release on it";
+        }
         String address = state.configuration().member(catchUp.learner).address();
         return catchUp.learner
             + (address.isEmpty() ? "" : " at " + address)

@@ -14,6 +14,7 @@ import io.quorate.core.api.CoreOptions;
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.InitialState;
 import io.quorate.core.api.Input;
+import io.quorate.message.AppendEntriesResponse.Accepted;
 import io.quorate.model.Announcement;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;
@@ -23,6 +24,7 @@ import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
 import io.quorate.model.RecoveredLog;
 import io.quorate.model.SnapshotMetadata;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -102,6 +104,22 @@ class VersionChangesTest {
     commit(server);
 
     assertEnded(commit(server), "d supports only version 1");
+  }
+
+  @Test
+  @DisplayName("M31: the reason names the version if a new voter has the log, but announces none")
+  void silentVoter() {
+    Server server = leader(supporting(2).withVersion(2));
+    request(server, MembershipChange.NONE.addVoter(D));
+    commit(server);
+    server.receiveAnswer(D, 3, new Accepted(server.core.status().last().index()));
+    List<Effect> effects = new ArrayList<>(server.settle());
+    for (int i = 0; i < 11; i++) {
+      server.pass(T);
+      effects.addAll(commit(server));
+    }
+
+    assertEnded(effects, "d has not announced that it supports version 2");
   }
 
   @Test
