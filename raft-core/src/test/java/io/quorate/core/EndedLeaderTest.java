@@ -15,9 +15,12 @@ import io.quorate.message.RequestVote;
 import io.quorate.message.RequestVoteResponse;
 import io.quorate.model.EntryId;
 import io.quorate.model.LogId;
+import io.quorate.model.Member;
 import io.quorate.model.RaftRole;
 import io.quorate.model.RecoveredLog;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -107,6 +110,21 @@ class EndedLeaderTest {
       late.step(END);
       assertThat(Server.sent(late.flush())).isEmpty();
     }
+  }
+
+  @Test
+  @DisplayName("E27: the priority of an ended leader counts again once it has returned")
+  void returnedLeader() {
+    Server server = new Server(
+        Server.options(),
+        RecoveredLog.bootstrap(
+            voters(A, B, C).withDetails(new TreeMap<>(Map.of(C, Member.UNKNOWN.withPriority(1))))));
+    server.receiveAppend(C, 1, EntryId.NONE, 0);
+    server.step(END);
+    assertThat(server.core.electionDeadline()).isLessThan(server.now + T / 4);
+
+    server.receiveAppend(C, 2, EntryId.NONE, 0);
+    assertThat(server.core.electionDeadline()).isGreaterThanOrEqualTo(server.now + 2 * T);
   }
 
   private static Server follower() {

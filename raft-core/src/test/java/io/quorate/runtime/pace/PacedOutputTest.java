@@ -51,6 +51,20 @@ class PacedOutputTest {
   }
 
   @Test
+  @DisplayName("a group that closes gives its share of the retained log to the others")
+  void retainedLog() {
+    BackgroundPace spacious = new BackgroundPace(clock, log, () -> 1L << 40);
+    NodePace first = new NodePace(spacious);
+    NodePace second = new NodePace(spacious);
+    assertThat(first.retainLog(1L << 30)).isTrue();
+    assertThat(second.retainLog(1)).isFalse();
+
+    first.close();
+
+    assertThat(second.retainLog(1L << 30)).isTrue();
+  }
+
+  @Test
   @DisplayName("beside a busy log, each step is synced, and takes a quarter of the time")
   void yieldsToTheLog() throws IOException {
     write(pace.capture(disk), 4);
