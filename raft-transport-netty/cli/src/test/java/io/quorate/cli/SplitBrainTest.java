@@ -51,7 +51,8 @@ class SplitBrainTest {
         Map.of());
 
     assertThat(status.findings()).extracting(Finding::kind).containsExactly("two-clusters");
-    assertThat(status.toString()).contains("c leads [c]", "b leads [a, b]", "Stop the servers");
+    assertThat(status.text().toString())
+        .contains("c leads [c]", "b leads [a, b]", "Stop the servers");
     assertThat(status.isHealthy()).isFalse();
   }
 
@@ -103,7 +104,8 @@ class SplitBrainTest {
         List.of(report(A, A, 2, ALL), report(B, A, 2, ALL)), Map.of(C, "c:1 does not answer"));
 
     assertThat(status.isHealthy()).isFalse();
-    assertThat(status.toString()).contains("c does not answer this command (c:1 does not answer)");
+    assertThat(status.text().toString())
+        .contains("c does not answer this command (c:1 does not answer)");
   }
 
   @Test
@@ -135,7 +137,7 @@ class SplitBrainTest {
         new TreeMap<>());
     GroupsStatus status = new GroupsStatus(overview, false);
 
-    assertThat(status.toString()).contains("1 with problems").doesNotContain("No problems");
+    assertThat(status.text().toString()).contains("1 with problems").doesNotContain("No problems");
     assertThat(status.isHealthy()).isTrue();
   }
 

@@ -8,6 +8,7 @@ import io.quorate.cli.status.GroupsStatus;
 import io.quorate.cli.status.MissingGroupReasons;
 import io.quorate.cli.status.ReportHistory;
 import io.quorate.cli.status.ServiceSummary;
+import io.quorate.cli.status.StatusText;
 import io.quorate.concurrent.Waits;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
@@ -97,7 +98,7 @@ public final class StatusCommand extends ClusterCommand {
       }
       boolean agrees = print(
           withRelays(map, relays),
-          status.toString(),
+          status.text(),
           overview,
           ToolClient.of(client).identities());
       gaps.forEach(output::warn);
@@ -106,7 +107,7 @@ public final class StatusCommand extends ClusterCommand {
     GroupsStatus status = new GroupsStatus(overview, allowsStopped);
     return print(
             withRelays(status.toMap(), relays),
-            status.toString(),
+            status.text(),
             overview,
             ToolClient.of(client).identities())
         && status.isHealthy();
@@ -131,7 +132,7 @@ public final class StatusCommand extends ClusterCommand {
    * on them.
    */
   private boolean print(
-      Map<String, ?> status, String text, Overview overview, ListedIdentities identities) {
+      Map<String, ?> status, StatusText text, Overview overview, ListedIdentities identities) {
     Map<String, @Nullable String> byGroup = new LinkedHashMap<>();
     overview
         .groups()
@@ -139,10 +140,6 @@ public final class StatusCommand extends ClusterCommand {
         .forEach(group -> byGroup.put("" + group.value(), identities.of(group)));
     Map<String, Object> map = new LinkedHashMap<>(status);
     map.put("identities", byGroup);
-    // Scripts may read the table from the first line on, and the health from the last line.
-    List<String> lines = new ArrayList<>(text.lines().toList());
-    // Only the rows of the table have two spaces between their words.
-    int rows = (int) lines.stream().takeWhile(line -> line.contains("  ")).count();
     String disagreement = identities.disagreement(isGroupNamed() ? group() : null);
     ServiceSummary summary = history.summary(disagreement);
     String sentence = summary.sentence(
@@ -154,28 +151,25 @@ public final class StatusCommand extends ClusterCommand {
     map.put(
         "pendingChanges",
         changes.stream().flatMap(change -> change.toMaps().stream()).toList());
-    lines.addAll(
-        rows,
-        changes.stream()
-            .map(change -> change.progress() + " " + change.advice())
-            .toList());
-    lines.addAll(rows, summary.aboutUnfit());
-    lines.add(rows, sentence);
     map.put("releases", overview.releases());
-    lines.add(rows, aboutReleases(overview));
+    List<String> lines = new ArrayList<>();
     GroupId first = overview.groups().firstKey();
     if (identities.of(first) != null) {
-      lines.add(rows, "Identity of group " + first.value() + ": " + identities.of(first));
+      lines.add("Identity of group " + first.value() + ": " + identities.of(first));
     }
+    lines.add(aboutReleases(overview));
+    lines.add(sentence);
+    lines.addAll(summary.aboutUnfit());
+    changes.forEach(change -> lines.add(change.progress() + " " + change.advice()));
+    StatusText whole = text.withSummary(lines);
     if (disagreement != null) {
       map.put("healthy", false);
       map.put("disagreement", disagreement);
-      lines.remove("No problems.");
-      lines.add("Check --server, because " + disagreement + ".");
-    } else if (!summary.isServing() && lines.remove("No problems.")) {
-      lines.add("No server has reported a cause yet.");
+      whole = whole.withProblem("Check --server, because " + disagreement + ".");
+    } else if (!summary.isServing() && whole.isClean()) {
+      whole = whole.withProblem("No server has reported a cause yet.");
     }
-    print(map, String.join(System.lineSeparator(), lines));
+    print(map, whole.toString());
     return disagreement == null;
   }
 

@@ -10,13 +10,13 @@ import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import io.quorate.text.FindingKind.Trait;
 import io.quorate.transport.netty.overview.Overview;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -115,17 +115,12 @@ public record ClusterStatus(
     return map;
   }
 
-  /**
-   * Begins with the table. {@code StatusCommand} takes the first line without two spaces in a row
-   * as the first one after the table, and finds the line "No problems." by its exact text.
-   */
-  @Override
-  public String toString() {
+  public StatusText text() {
     Table table = new Table("SERVER", "ROLE", "TERM", "LAST", "APPLIED", "LAG");
     for (ServerStatus server : servers) {
       RaftStatus status = server.status();
       if (status == null) {
-        table.add(server.id(), "?", "-", "-", "-", text(server.lag()));
+        table.add(server.id(), "?", "-", "-", "-", orDash(server.lag()));
       } else {
         table.add(
             server.id(),
@@ -133,25 +128,25 @@ public record ClusterStatus(
             status.term(),
             status.lastIndex(),
             status.lastApplied(),
-            text(server.lag()));
+            orDash(server.lag()));
       }
     }
-    String none =
-        isHealthy() ? "No problems." : "No server leads now. Look again in a few seconds.";
-    String problems = findings.isEmpty()
-        ? none
-        : findings.stream()
-            .map(Finding::toString)
-            .collect(Collectors.joining(System.lineSeparator()));
-    String version = versions.hasSeveral() ? versions + System.lineSeparator() : "";
+    List<String> notes = new ArrayList<>();
+    if (versions.hasSeveral()) {
+      notes.add(versions.toString());
+    }
     NodeId followed = silentLeader();
-    String leading = followed == null
-        ? ""
-        : "The servers that answer follow " + followed + "." + System.lineSeparator();
-    return table + System.lineSeparator() + version + leading + problems;
+    if (followed != null) {
+      notes.add("The servers that answer follow " + followed + ".");
+    }
+    findings.forEach(finding -> notes.add(finding.toString()));
+    if (findings.isEmpty() && !isHealthy()) {
+      notes.add("No server leads now. Look again in a few seconds.");
+    }
+    return new StatusText(table, notes, findings.isEmpty() && isHealthy());
   }
 
-  private static String text(@Nullable Long number) {
+  private static String orDash(@Nullable Long number) {
     return number == null ? "-" : number.toString();
   }
 }

@@ -162,12 +162,7 @@ public final class GroupsStatus {
         : Map.of(first, List.copyOf(problem.keySet()));
   }
 
-  /**
-   * Begins with the table. {@code StatusCommand} takes the first line without two spaces in a row
-   * for the end of the table, and finds the line "No problems." by its exact text.
-   */
-  @Override
-  public String toString() {
+  public StatusText text() {
     Table table = new Table("SERVER", "ADDRESS", "ANSWERS", "GROUPS", "LEADS", "PROBLEMS");
     servers.forEach((id, counts) -> table.add(
         id,
@@ -176,7 +171,7 @@ public final class GroupsStatus {
         counts.groups,
         counts.leads,
         counts.problems));
-    List<String> lines = new ArrayList<>(List.of(table.toString()));
+    List<String> lines = new ArrayList<>();
     int count = overview.groups().size();
     Set<GroupId> affected = new TreeSet<>(unhealthy);
     problems.forEach((problem, groups) -> {
@@ -213,10 +208,10 @@ public final class GroupsStatus {
       lines.add("The release of " + overview.older()
           + " cannot list groups, so groups that only these servers run are not shown.");
     }
-    lines.add(
-        isHealthy() && affected.isEmpty()
-            ? "No problems."
-            : "--group N shows one group, and --json lists all numbers.");
-    return String.join(System.lineSeparator(), lines);
+    boolean isClean = isHealthy() && affected.isEmpty();
+    if (!isClean) {
+      lines.add("--group N shows one group, and --json lists all numbers.");
+    }
+    return new StatusText(table, lines, isClean);
   }
 }

@@ -18,7 +18,7 @@ class ClusterStatusTest {
   @DisplayName("an old version is shown, but does not stop a rolling upgrade")
   void oldVersion() {
     assertThat(with("old-version").isHealthy()).isTrue();
-    assertThat(with("old-version").toString()).contains("It has old-version.");
+    assertThat(with("old-version").text().toString()).contains("It has old-version.");
     assertThat(with("old-version", "behind").isHealthy()).isFalse();
   }
 
@@ -26,7 +26,7 @@ class ClusterStatusTest {
   @DisplayName("a degraded server is shown, but changes no exit code")
   void degraded() {
     assertThat(with("degraded").isHealthy()).isTrue();
-    assertThat(with("degraded").toString())
+    assertThat(with("degraded").text().toString())
         .contains("It has degraded.")
         .doesNotContain("No problems");
   }
