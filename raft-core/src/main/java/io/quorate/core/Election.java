@@ -146,14 +146,12 @@ final class Election {
    * in the middle of its replacement by a snapshot.
    *
    * <p>A server may still ask for votes if the entry that removes it is in its log but not known to
-   * be committed. Its log may be the only one that a quorum accepts (§4.2.2). The entry also proves
-   * that the configuration before it is committed, whatever the commit index says.
+   * be committed. Its log may be the only one that a quorum accepts (§4.2.2).
    */
   boolean mayCampaign() {
-    long committed = Math.max(state.commitIndex, state.log.configurationIndex() - 1);
     ClusterConfiguration mandate = state.configuration().isVoter(state.self)
         ? state.configuration()
-        : state.log.configurationAt(committed);
+        : state.settledConfiguration();
     return !(state.role instanceof Leader)
         && mandate.isVoter(state.self)
         && mandate.acceptsDisk(state.self, state.diskId)

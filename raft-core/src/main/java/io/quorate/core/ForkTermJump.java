@@ -5,6 +5,7 @@ import io.quorate.message.Message;
 import io.quorate.message.PreVote;
 import io.quorate.message.PreVoteResponse;
 import io.quorate.model.Fork;
+import io.quorate.model.ForkPoint;
 import io.quorate.model.NodeId;
 import java.util.List;
 import java.util.Set;
@@ -30,9 +31,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class ForkTermJump {
-  /** Highest term that a jump reaches. It leaves enough terms, whatever a clock shows. */
-  static final long MAX_TERM = 1L << 52;
-
   /** Jump that every release accepts. It leaves room for elections that fail. */
   static final long SHORT_JUMP = Message.MAX_TERM_STEP / 2;
 
@@ -59,7 +57,7 @@ final class ForkTermJump {
     Fork fork = state.logId.fork();
     return !fork.equals(Fork.NONE)
         && state.log.last().term() <= fork.entry().term()
-        && term <= MAX_TERM + Message.MAX_TERM_STEP;
+        && term <= ForkPoint.MAX_TERM + Message.MAX_TERM_STEP;
   }
 
   /** Asks a voter whether it accepts the jump, if the next election makes one. */
@@ -105,7 +103,7 @@ final class ForkTermJump {
   }
 
   private long highTerm() {
-    long clock = Math.min(state.clocks.read(state.self, state.now), MAX_TERM);
+    long clock = Math.min(state.clocks.read(state.self, state.now), ForkPoint.MAX_TERM);
     if (!isDue() || clock == 0) {
       return state.currentTerm + 1;
     }

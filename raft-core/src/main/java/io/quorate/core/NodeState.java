@@ -186,6 +186,15 @@ final class NodeState implements ElectionTimer.Server {
     return log.configurationAt(commitIndex);
   }
 
+  /**
+   * Returns the current configuration if it is known to be committed, and otherwise the one before.
+   * A leader appends a configuration only after that one is committed, whatever the commit index of
+   * this server says.
+   */
+  ClusterConfiguration settledConfiguration() {
+    return log.configurationAt(Math.max(commitIndex, log.configurationIndex() - 1));
+  }
+
   /** Returns whether the current configuration is known to be committed. */
   boolean isConfigurationCommitted() {
     return log.configurationIndex() <= commitIndex;

@@ -53,9 +53,8 @@ record SendLimits(NodeState state, FullDisks fullDisks, Thrift thrift) {
     if (isEarly || isRelayed(follower) || !fullDisks.allowEntries(leader, follower)) {
       return follower.nextIndex() - 1;
     }
-    boolean losesVote = !state.isConfigurationCommitted()
-        && !state.configuration().isVoter(follower.id)
-        && state.log.configurationAt(state.log.configurationIndex() - 1).isVoter(follower.id);
+    boolean losesVote = !state.configuration().isVoter(follower.id)
+        && state.settledConfiguration().isVoter(follower.id);
     return losesVote ? state.log.configurationIndex() - 1 : state.log.lastIndex();
   }
 

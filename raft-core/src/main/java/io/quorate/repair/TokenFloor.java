@@ -17,15 +17,12 @@ import org.jspecify.annotations.NullMarked;
 /** Raises the term of a repaired log to an operator's value; see {@code Recovery}. */
 @NullMarked
 public final class TokenFloor {
-  /** Highest term to which the servers of a fork follow a jump: {@code ForkTermJump.MAX_TERM}. */
-  private static final long MAX_TOKEN = 1L << 52;
-
   private TokenFloor() {}
 
   public static void write(LogStorage storage, GroupId group, long token) throws IOException {
-    if (token < 1 || token > MAX_TOKEN) {
+    if (token < 1 || token > ForkPoint.MAX_TERM) {
       throw new IllegalArgumentException(
-          "the fencing token is " + token + ", must be from 1 to " + MAX_TOKEN);
+          "the fencing token is " + token + ", must be from 1 to " + ForkPoint.MAX_TERM);
     }
     RecoveredLog log = storage
         .recover(group)
@@ -41,7 +38,8 @@ public final class TokenFloor {
     Fork fork = old.fork();
     // A restore has taken the clock already. A fork would take it at its first election, but not
     // from a raised term.
-    long clock = fork.equals(Fork.NONE) ? 0 : Math.min(System.currentTimeMillis(), MAX_TOKEN);
+    long clock =
+        fork.equals(Fork.NONE) ? 0 : Math.min(System.currentTimeMillis(), ForkPoint.MAX_TERM);
     long term = Math.max(token, clock);
     if (term > old.term()) {
       boolean isUnshared = ForkPoint.isCorrectable(fork, fork.entry(), old.term(), old.votedFor());

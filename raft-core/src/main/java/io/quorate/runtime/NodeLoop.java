@@ -111,7 +111,7 @@ final class NodeLoop<C, R> implements Workers.Handler<LoopTask> {
     progress.beforeFlush(now, toCore);
     // After a pause, the queue may hold a heartbeat, which proves that the leader was not silent.
     // So the core takes the messages before it learns the time (K3).
-    if (now - core.nextDeadline() >= 0 && parts.permit.mayPassTime(core)) {
+    if (now - core.nextDeadline() >= 0 && parts.permit.acquireIfNeeded(core)) {
       driver.step(now, new Input.TimePassed());
     }
   }

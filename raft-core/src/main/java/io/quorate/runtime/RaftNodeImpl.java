@@ -343,7 +343,7 @@ final class RaftNodeImpl<C, R> implements RaftNode<C, R>, WatchCapacity {
 
   @Override
   public Health health() {
-    return parts.server.health.with(List.of(parts.health.check()));
+    return parts.server.health.with(List.of(parts.health.probe()));
   }
 
   @Override

@@ -248,7 +248,7 @@ public sealed class ServerRuntime permits SingleNodeServer {
     SortedMap<GroupId, Health> groups = new TreeMap<>();
     Set<GroupId> excluded = new TreeSet<>();
     nodes.running().forEach((group, node) -> {
-      Health health = node.parts().health.check();
+      Health health = node.parts().health.probe();
       groups.put(group, health);
       if (health.ready()) {
         waiting.onReady(group);
@@ -282,7 +282,7 @@ public sealed class ServerRuntime permits SingleNodeServer {
     SortedMap<GroupId, Health> groups = new TreeMap<>();
     Set<GroupId> excluded = new TreeSet<>();
     nodes.running().forEach((group, node) -> {
-      Health health = node.parts().health.check();
+      Health health = node.parts().health.probe();
       groups.put(group, health);
       if (!health.ready() && waiting.isLeftOut(group)) {
         excluded.add(group);

@@ -126,6 +126,21 @@ public final class SessionTable {
     return true;
   }
 
+  /**
+   * Applies an entry that is no command. Returns false, and does nothing, if it is an extension of
+   * an unknown kind.
+   */
+  public boolean applyOther(LogEntry entry) {
+    if (entry.kind() == EntryKind.EXTENSION) {
+      return extend(entry);
+    } else if (entry.kind() == EntryKind.OPEN_SESSION) {
+      open(entry);
+    } else {
+      pass(entry);
+    }
+    return true;
+  }
+
   /** Returns the limits of the idempotency keys, or null if they are not switched on. */
   public @Nullable KeyLimits keyLimits() {
     return keys == null ? null : keys.limits();

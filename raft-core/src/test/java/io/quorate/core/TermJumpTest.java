@@ -13,6 +13,7 @@ import io.quorate.message.PreVoteResponse;
 import io.quorate.message.RequestVote;
 import io.quorate.model.EntryId;
 import io.quorate.model.Fork;
+import io.quorate.model.ForkPoint;
 import io.quorate.model.GroupId;
 import io.quorate.model.HardState;
 import io.quorate.model.LogId;
@@ -122,8 +123,7 @@ class TermJumpTest {
   void wrongClocks() {
     assertThat(elect(forked(CLOCK), 1000, Long.MAX_VALUE))
         .isEqualTo(CLOCK + ForkTermJump.SHORT_JUMP);
-    assertThat(elect(forked(2), Message.MAX_COUNT, Long.MAX_VALUE))
-        .isEqualTo(ForkTermJump.MAX_TERM);
+    assertThat(elect(forked(2), Message.MAX_COUNT, Long.MAX_VALUE)).isEqualTo(ForkPoint.MAX_TERM);
   }
 
   @Test

@@ -106,6 +106,9 @@ final class ReaderPool {
     private final DeepStack deep = DeepStack.ofReads(db, this::nesting);
     private @Nullable RunningRead current;
 
+    /** The version of the schema that the current read sees. */
+    private List<String> version = List.of();
+
     Reader() throws SQLException {
       setHandler(db, STEPS_PER_CHECK, this);
     }
@@ -119,7 +122,7 @@ final class ReaderPool {
         throws SQLException {
       try {
         current = read;
-        stack.beginRead(db);
+        version = stack.beginRead(db);
         deep.forgetSchema();
         var statements = new StatementCache(db, SqlRules.READ, deep);
         T answer;
@@ -143,7 +146,6 @@ final class ReaderPool {
     }
 
     private SchemaNesting nesting() throws SQLException {
-      List<String> version = Sqlite.column(db, "PRAGMA schema_version");
       KnownSchema known = schema;
       if (known == null || !known.version().equals(version)) {
         known = new KnownSchema(version, new SchemaNesting(db));

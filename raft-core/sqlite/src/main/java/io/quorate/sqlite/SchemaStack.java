@@ -5,6 +5,7 @@ import io.quorate.sqlite.ErrorLatch.Step;
 import io.quorate.sqlite.GuardedConnection.Call;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,11 +33,15 @@ final class SchemaStack {
     return levels > LEVELS_OF_COMMANDS ? levels * BYTES_OF_LEVEL : 0;
   }
 
-  /** Begins a read transaction. The pragma fixes the schema that it sees, but does not load it. */
-  void beginRead(Connection db) throws SQLException {
+  /**
+   * Begins a read transaction, and returns the version of its schema. The pragma fixes the schema
+   * that it sees, but does not load it.
+   */
+  List<String> beginRead(Connection db) throws SQLException {
     db.setAutoCommit(false);
-    Sqlite.execute(db, "PRAGMA schema_version");
+    List<String> version = Sqlite.column(db, "PRAGMA schema_version");
     runOnAnyThread(() -> Sqlite.beginRead(db));
+    return version;
   }
 
   void runOnAnyThread(Step task) throws SQLException {

@@ -35,6 +35,9 @@ import org.jspecify.annotations.Nullable;
  * never falls.
  */
 public final class Progress {
+  /** The {@link #mode} of a follower that needs a snapshot. */
+  public static final String SENDS_SNAPSHOT = "snapshot";
+
   /** The next message or action that a follower needs from its leader. */
   public enum Next {
     /** Entries that are in memory. */
@@ -444,11 +447,10 @@ public final class Progress {
     return Math.min(matchIndex, contact.reachedIndex());
   }
 
-  /**
-   * Returns the name of the mode, for the status. {@code RaftStatus} shows these texts to users,
-   * and {@code MemberFindings} compares them.
-   */
+  /** Returns the name of the mode, which users see in the status. */
   public String mode() {
-    return mode instanceof Probe ? "probe" : mode instanceof Replicate ? "replicate" : "snapshot";
+    return mode instanceof Probe
+        ? "probe"
+        : mode instanceof Replicate ? "replicate" : SENDS_SNAPSHOT;
   }
 }

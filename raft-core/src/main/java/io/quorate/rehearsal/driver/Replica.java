@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.quorate.Entry;
 import io.quorate.StateMachine;
+import io.quorate.runtime.apply.Timers;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -23,9 +24,6 @@ final class Replica {
   private static final @Nullable Class<?> DURABLE = find("io.quorate.DurableStateMachine");
   private static final @Nullable Class<?> TIMED = find("io.quorate.TimedStateMachine");
   private static final int BUFFER_BYTES = 1 << 16;
-
-  /** Calls of {@code onTime} in a row after which a server gives up on a state in a database. */
-  private static final int MAX_UNMOVED = 100_000;
 
   private final StateMachine<Object, Object> machine;
   private final Path directory;
@@ -100,9 +98,9 @@ final class Replica {
         unmoved = 0;
       } else if (durable == null) {
         return;
-      } else if (++unmoved == MAX_UNMOVED) {
-        throw new IllegalStateException(
-            "nextDeadline() is still " + due + " after " + MAX_UNMOVED + " calls of onTime()");
+      } else if (++unmoved == Timers.MAX_UNMOVED_CALLS) {
+        throw new IllegalStateException("nextDeadline() is still " + due + " after "
+            + Timers.MAX_UNMOVED_CALLS + " calls of onTime()");
       }
       open = entry.place();
       timerCalls++;

@@ -223,9 +223,7 @@ final class CommandApplier<C, R> {
   }
 
   /**
-   * Applies an entry. {@link SessionReplay#pass} must make the same decisions about the sessions,
-   * because it replaces this method in a rehearsal and for the entries that a state on disk
-   * contains.
+   * Applies an entry.
    *
    * @param proposal the proposal for this entry, or null if it was made on another server
    * @throws CommandFailure if the command cannot be applied
@@ -241,18 +239,15 @@ final class CommandApplier<C, R> {
         skipped = sessions.skipped();
         skip(entry, decision, proposal);
       }
+    } else if (!sessions.applyOther(entry)) {
+      throw new NodeFailure("applying the log failed", Extensions.unknown(entry));
     } else if (entry.kind() == EntryKind.OPEN_SESSION) {
-      sessions.open(entry);
       if (proposal != null) {
         answer(() -> proposal.answer(Bytes.EMPTY));
       }
     } else if (entry.kind() == EntryKind.EXTENSION) {
-      if (!sessions.extend(entry)) {
-        throw new NodeFailure("applying the log failed", Extensions.unknown(entry));
-      }
       keyLimits = sessions.keyLimits();
     } else {
-      sessions.pass(entry);
       version.pass(entry);
     }
     pass(entry);

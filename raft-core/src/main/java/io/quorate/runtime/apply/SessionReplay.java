@@ -58,16 +58,10 @@ public final class SessionReplay {
   public static boolean pass(SessionTable sessions, LogEntry entry, boolean hasFailed)
       throws IOException {
     boolean isApplied = false;
-    if (entry.kind() == EntryKind.OPEN_SESSION) {
-      sessions.open(entry);
-    } else if (entry.kind().isCommand()) {
+    if (entry.kind().isCommand()) {
       isApplied = sessions.decide(entry) instanceof SessionDecision.Apply;
-    } else if (entry.kind() == EntryKind.EXTENSION) {
-      if (!sessions.extend(entry)) {
-        throw Extensions.unknown(entry);
-      }
-    } else {
-      sessions.pass(entry);
+    } else if (!sessions.applyOther(entry)) {
+      throw Extensions.unknown(entry);
     }
     if (hasFailed && !sessions.skipped().contains(entry.index())) {
       sessions.onFailed(entry);

@@ -5,6 +5,7 @@ import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.CoreStatus.FollowerStatus;
 import io.quorate.core.api.DigestVerdicts;
 import io.quorate.core.api.HealthFacts;
+import io.quorate.core.progress.Progress;
 import io.quorate.core.quorum.Quorum;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.Finding;
@@ -155,8 +156,8 @@ final class MemberFindings {
       Map<NodeId, Stuck> stuckNow,
       long now) {
     long missing = status.last().index() - member.matchIndex();
-    boolean receives =
-        !member.state().equals("snapshot") && member.nextIndex() > member.matchIndex() + 1;
+    boolean receives = !member.state().equals(Progress.SENDS_SNAPSHOT)
+        && member.nextIndex() > member.matchIndex() + 1;
     if (missing <= 0 || member.diskFull() || receives) {
       return null;
     }

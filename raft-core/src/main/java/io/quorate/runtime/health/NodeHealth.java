@@ -94,7 +94,7 @@ public final class NodeHealth {
    * Returns the present health of this node. The call also notes that a follower with a full disk
    * must catch up, and may begin a read that wakes a quiescent group.
    */
-  public Health check() {
+  public Health probe() {
     // Read this first. A server that has just caught up may have learned that it lost its vote.
     boolean mayLackEntries = leader.mayLackEntries();
     CoreStatus status = coreHandle.status();

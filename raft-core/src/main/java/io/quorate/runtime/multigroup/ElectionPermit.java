@@ -102,7 +102,7 @@ public final class ElectionPermit implements NodeObserver {
    * again, it lets other groups go first. The call may take the turn or join the queue for it, so
    * call it only when the core's deadline has passed.
    */
-  public boolean mayPassTime(RaftCore core) {
+  public boolean acquireIfNeeded(RaftCore core) {
     long now = workers.nanoTime();
     if (core.isLeader() || (core.leader() != null && now < core.electionDeadline())) {
       return true;

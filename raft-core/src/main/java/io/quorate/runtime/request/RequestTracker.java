@@ -31,7 +31,7 @@ public final class RequestTracker {
   private final List<PendingRequest<?>> overdue = new ArrayList<>();
 
   private final CallbackExecutor callbacks;
-  private final OverdueRequests overdueRequests;
+  private final OverdueRequests heldUp;
   private final TimeoutCounter timeouts;
   private final CleanupSchedule cleanup = new CleanupSchedule();
   private long lastSweep = -SWEEP_NANOS;
@@ -40,7 +40,7 @@ public final class RequestTracker {
   public RequestTracker(CallbackExecutor callbacks, Workers workers, TimeoutCounter timeouts) {
     this.timeouts = timeouts;
     this.callbacks = callbacks;
-    this.overdueRequests = new OverdueRequests(workers);
+    this.heldUp = new OverdueRequests(workers);
   }
 
   public void add(PendingRequest<?> request) {
@@ -90,7 +90,7 @@ public final class RequestTracker {
       open.removeFirst();
       next = open.first();
     }
-    if (!overdue.isEmpty() || !overdueRequests.isEmpty()) {
+    if (!overdue.isEmpty() || !heldUp.isEmpty()) {
       return lastSweep + SWEEP_NANOS;
     }
     return next == null ? Long.MAX_VALUE : Math.max(lastSweep + SWEEP_NANOS, next.deadline);
@@ -115,11 +115,11 @@ public final class RequestTracker {
     overdue.removeIf(request -> {
       boolean late = now - request.deadline >= HELD_UP_NANOS;
       if (late && !request.isEnded()) {
-        overdueRequests.add(request);
+        heldUp.add(request);
       }
       return late || request.isEnded();
     });
-    overdueRequests.startThreadIfBlocked(now);
+    heldUp.startThreadIfBlocked(now);
   }
 
   /** Fails a request before its deadline. No further attempt of it begins. */
@@ -150,7 +150,7 @@ public final class RequestTracker {
   public List<PendingRequest<?>> takeOpen() {
     List<PendingRequest<?>> left = open.all();
     left.addAll(overdue);
-    overdueRequests.moveTo(left);
+    heldUp.moveTo(left);
     open.clear();
     overdue.clear();
     return left;

@@ -64,7 +64,7 @@ class ElectionLimiterTest {
 
     /** Does what the loop does when it is called. */
     long run() {
-      if (now >= core.nextDeadline() && permit.mayPassTime(core)) {
+      if (now >= core.nextDeadline() && permit.acquireIfNeeded(core)) {
         core.step(now, new Input.TimePassed());
       }
       core.flush(now);
@@ -144,9 +144,9 @@ class ElectionLimiterTest {
     groups.forEach(Group::run);
     Group last = groups.get(MAX_ELECTIONS);
     last.hearLeader();
-    assertThat(last.permit.mayPassTime(last.core)).isTrue();
+    assertThat(last.permit.acquireIfNeeded(last.core)).isTrue();
     pass(2 * TIMEOUT);
-    assertThat(last.permit.mayPassTime(last.core)).isFalse();
+    assertThat(last.permit.acquireIfNeeded(last.core)).isFalse();
   }
 
   @Test

@@ -82,7 +82,7 @@ public final class Candidate implements AutoCloseable {
   /** Returns the fencing token if this candidate leads, or {@link FencedLock#INVALID_FENCE}. */
   public long getFence() {
     synchronized (monitor) {
-      return term != null && !term.ended.isDone() && session.keeper().isHeld(term.lease)
+      return term != null && !term.ended.isDone() && session.keeper().keepOrLose(term.lease)
           ? term.lease.fence()
           : FencedLock.INVALID_FENCE;
     }

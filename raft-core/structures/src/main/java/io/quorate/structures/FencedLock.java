@@ -381,7 +381,7 @@ public final class FencedLock implements Lock {
 
   /** Returns whether the lock is still held, and notes that the caller now knows it. */
   private boolean reportHeld(Hold hold) {
-    hold.isLossReported = !session.keeper().isHeld(hold.lease);
+    hold.isLossReported = !session.keeper().keepOrLose(hold.lease);
     return !hold.isLossReported;
   }
 }

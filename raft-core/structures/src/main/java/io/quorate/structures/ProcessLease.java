@@ -49,7 +49,7 @@ public final class ProcessLease {
    * the entries vanish.
    */
   public boolean isHeld() {
-    return session.keeper().isHeld(lease);
+    return session.keeper().keepOrLose(lease);
   }
 
   /**

@@ -220,14 +220,14 @@ record LeaseDrills(
     List<CompletableFuture<Long>> writes = new ArrayList<>();
     holder.home.renewalsWithoutResult = 0;
     holder.home.beforeRenewal = () -> holder.burst(place.equals("remote") ? 4 * BURST : BURST);
-    host.runUntil(() -> !keeper.isHeld(lease), 3 * lease() / 2);
+    host.runUntil(() -> !keeper.keepOrLose(lease), 3 * lease() / 2);
     holder.home.beforeRenewal = () -> {};
     // A snapshot does not tell whether a renewal in it has succeeded, so giving up is right.
-    if (!keeper.isHeld(lease) && holder.home.renewalsWithoutResult >= 2) {
+    if (!keeper.keepOrLose(lease) && holder.home.renewalsWithoutResult >= 2) {
       host.count("lost on a server that gets only snapshots");
       return;
     }
-    assertThat(keeper.isHeld(lease)).as("lost to its own load: %s", place).isTrue();
+    assertThat(keeper.keepOrLose(lease)).as("lost to its own load: %s", place).isTrue();
 
     for (int i = 0; i < BURST; i++) {
       writes.add(counter.incrementAndGetAsync());

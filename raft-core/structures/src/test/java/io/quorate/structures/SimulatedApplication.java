@@ -122,7 +122,7 @@ final class SimulatedApplication {
   CompletableFuture<Lease> acquire(Acquisition acquisition) {
     return acquisition.result.thenApply(granted -> {
       Lease lease = granted.orElseThrow();
-      oracle.holds(home, lease.lock, () -> home.session.keeper().isHeld(lease));
+      oracle.holds(home, lease.lock, () -> home.session.keeper().keepOrLose(lease));
       oracle.granted(lease.lock, lease.fence(), lease.id);
       return lease;
     });

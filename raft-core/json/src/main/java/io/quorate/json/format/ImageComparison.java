@@ -78,7 +78,7 @@ final class ImageComparison {
     if (live instanceof Shared && copy instanceof Shared) {
       return null;
     } else if (live instanceof Shared shared) {
-      return accept(shared) ? compare(shared.content(), copy) : shared(shared);
+      return accept(shared) ? compare(shared.content(), copy) : differenceOf(shared);
     } else if (copy instanceof Shared shared) {
       return accept(shared)
           ? compare(live, shared.content())
@@ -130,7 +130,7 @@ final class ImageComparison {
     return new Difference(path(), reason, false);
   }
 
-  private Difference shared(Shared shared) {
+  private Difference differenceOf(Shared shared) {
     Field first = shared.firstPlace();
     if (first == null) {
       return here("it is shared with another collection or is a view of one, and comes back as a"

@@ -147,11 +147,12 @@ public final class LeaseKeeper {
   }
 
   /**
-   * Reads the clock itself, because a process that was paused can run before its timer does. If the
-   * lease is too old, this call ends it as lost and tells its holder, unless it is the lease of a
-   * registration. The timer relies on this call to notice a loss.
+   * Returns whether a lease is still held. Reads the clock itself, because a process that was
+   * paused can run before its timer does. If the lease is too old, this call ends it as lost and
+   * tells its holder, unless it is the lease of a registration. The timer relies on this call to
+   * notice a loss.
    */
-  public boolean isHeld(Lease lease) {
+  public boolean keepOrLose(Lease lease) {
     synchronized (this) {
       if (lease.phase != Phase.HELD || ageOf(lease) < trustNanos || lease.isOfRegistration) {
         return lease.phase == Phase.HELD;
@@ -185,7 +186,7 @@ public final class LeaseKeeper {
 
   /** Releases a held lease. Completes with false if it was lost. */
   public CompletableFuture<Boolean> release(Lease lease) {
-    if (!isHeld(lease) || !beginRelease(lease)) {
+    if (!keepOrLose(lease) || !beginRelease(lease)) {
       return completedFuture(false);
     }
     return remover.release(lease.id).whenComplete((wasHeld, failure) -> forget(lease));
@@ -290,7 +291,7 @@ public final class LeaseKeeper {
       all = List.copyOf(leases.values());
     }
     for (Lease lease : all) {
-      if (isHeld(lease) && lease.thread != null && !lease.thread.isAlive()) {
+      if (keepOrLose(lease) && lease.thread != null && !lease.thread.isAlive()) {
         lose(lease, "the thread " + lease.thread.getName() + " has ended without unlock()");
       }
     }

@@ -25,7 +25,8 @@ public final class ProcessLeaseKeeper {
   public synchronized CompletableFuture<Lease> get() {
     if (claim == null
         || (claim.isDone()
-            && (claim.isCompletedExceptionally() || !context.keeper().isHeld(Waits.join(claim))))) {
+            && (claim.isCompletedExceptionally()
+                || !context.keeper().keepOrLose(Waits.join(claim))))) {
       // With a new name, the request does not wait for the end of the lost claim.
       LockName name = LockName.ofProcess(owner, ++lastNumber);
       claim = Acquisition.start(context, Acquisition.Wish.forEntries(name, label))

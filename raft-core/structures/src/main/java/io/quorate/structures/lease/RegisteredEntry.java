@@ -212,7 +212,7 @@ public final class RegisteredEntry implements Scope.Activity {
   private boolean hasEnded(CompletableFuture<Optional<Lease>> grant) {
     return grant.isDone()
         && (grant.isCompletedExceptionally()
-            || Waits.join(grant).filter(context.keeper::isHeld).isEmpty());
+            || Waits.join(grant).filter(context.keeper::keepOrLose).isEmpty());
   }
 
   private CompletableFuture<Boolean> checkInTurn(Lease lease) {

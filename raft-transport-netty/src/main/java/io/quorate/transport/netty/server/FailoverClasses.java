@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.quorate.RaftNode;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * The classes that a follower first needs when its leader has ended. Loading them at that moment
@@ -15,9 +16,14 @@ import java.io.InputStream;
  * To renew it, run the benchmark's failovers with {@code -Xlog:class+load}.
  */
 final class FailoverClasses {
+  private static final AtomicBoolean LOADED = new AtomicBoolean();
+
   private FailoverClasses() {}
 
   static void load() {
+    if (LOADED.getAndSet(true)) {
+      return;
+    }
     try (InputStream list = FailoverClasses.class.getResourceAsStream("failover-classes.txt")) {
       String names = list == null ? "" : new String(list.readAllBytes(), UTF_8);
       for (String name : names.lines().toList()) {
