@@ -307,7 +307,8 @@ public interface RaftNode<C, R> extends AutoCloseable {
    *
    * <p>Before the voters change, the leader asks the members, and refuses the change if no quorum
    * of the new voters answers within two election timeouts. A leader that loses its vote also waits
-   * until the state machine of another voter has caught up. {@link #changeUnchecked} skips both.
+   * until the state machine of another voter has caught up, and gives up if that voter comes no
+   * closer for 300 election timeouts. {@link #changeUnchecked} skips both.
    *
    * @return completes with the new configuration when the change is committed. It fails
    *     <ul>
@@ -706,6 +707,11 @@ public interface RaftNode<C, R> extends AutoCloseable {
      * Switches on the idempotency keys of {@link RaftNode#proposeOnce}. Call this method on all
      * servers. The limits of the leader count, as soon as all members support keys. From then on,
      * no server can go back to a release without them.
+     *
+     * <p>A server keeps a result only if it has at most 64 KiB, and if all results together stay
+     * below 256 bytes times {@code maxKeys}. With a state on disk, a restart loses the results
+     * since the last snapshot, but no key. A {@link DurableStateMachine} avoids that if you close a
+     * healthy node outside a callback, and its final snapshot succeeds within eight seconds.
      *
      * @param results codec of the results, which the servers keep for repeats
      * @param keep time after the first command for which its key counts

@@ -222,6 +222,9 @@ public record MembershipChange(
   /**
    * Makes the change fail if the members have changed since this configuration. Use it if you have
    * decided on the change with the help of {@code RaftStatus.configuration}.
+   *
+   * <p>To cancel another change, remove its new server with a configuration in which that server is
+   * still a learner. A removal that comes too late then fails.
    */
   public MembershipChange ifConfigurationIs(ClusterConfiguration configuration) {
     return with(new Procedure(

@@ -27,12 +27,12 @@ import java.util.function.Function;
  * <h2>Corner cases</h2>
  *
  * A registration counts as one of the {@linkplain Structures.Builder#maxLockRequests lock
- * requests}. Up to 32 registrations of a process watch their keys, and do not count as listeners.
- * Further ones share two reads a second for each map, and more while that map changes. Each future
- * stays in memory until it completes, so during an outage, wait for one before you ask for many
- * more. The writes of a registration are outside the order of the other writes of its thread. A
- * server of preview 5 counts an outage as a part of the lease, so beside such a server the entry
- * can be missing for a moment after one.
+ * requests}. Up to 32 registrations of a process watch their keys, at one read a minute each, and
+ * do not count as listeners. Further ones share two reads a second for each map, and up to 20 while
+ * that map changes. Each future stays in memory until it completes, so during an outage, wait for
+ * one before you ask for many more. The writes of a registration are outside the order of the other
+ * writes of its thread. A server of preview 5 counts an outage as a part of the lease, so beside
+ * such a server the entry can be missing for a moment after one.
  *
  * @param <V> type of the value
  */

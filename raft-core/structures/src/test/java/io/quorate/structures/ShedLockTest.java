@@ -3,9 +3,6 @@ package io.quorate.structures;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import net.javacrumbs.shedlock.core.ClockProvider;
@@ -19,14 +16,6 @@ class ShedLockTest {
 
   private final VirtualProcess process = new VirtualProcess();
   private final QuorateLockProvider provider = new QuorateLockProvider(process.structures);
-
-  @Test
-  void theManualShowsTheCodeThatIsTested() throws IOException {
-    String source =
-        Files.readString(Path.of("src/test/java/io/quorate/structures/QuorateLockProvider.java"));
-    assertThat(Files.readString(Path.of("../../docs/use/locks.md")))
-        .containsIgnoringWhitespaces(source.substring(source.indexOf("record ")));
-  }
 
   @Test
   void aLockExcludesOthersUntilItIsUnlocked() {

@@ -16,11 +16,8 @@ class TestingGuideTest {
   void theGuideShowsThePresentTests() throws IOException {
     assertThat(CodeBlocks.shownBy("docs/use/testing.md"))
         .containsExactly(
-            codeOf("src/test/" + PACKAGE + "LeasesTest.java"),
+            codeOf("src/test/" + PACKAGE + "StockTest.java"),
             codeOf("src/test/" + PACKAGE + "LockFailoverTest.java"),
-            codeOf("src/test/" + PACKAGE + "OfficeTest.java").replace("@Tag(\"slow\")\n", ""),
-            codeOf("src/test/" + PACKAGE + "LeaseWorkload.java"),
-            codeOf("src/test/" + PACKAGE + "LeaseSimulationTest.java"),
-            codeOf("src/test/" + PACKAGE + "RecordedHistoryTest.java"));
+            codeOf("src/test/" + PACKAGE + "StockSimulationTest.java"));
   }
 }

@@ -762,8 +762,8 @@ public final class RaftClient<C, R> implements AutoCloseable {
      * Without retries, the request waits for that server until its timeout, and later commands wait
      * behind a command. A command that was refused only to keep the order is always sent again.
      *
-     * <p>When a command or a query has waited for 100 ms, the client asks its server and the others
-     * for their status.
+     * <p>When a command or a query has waited for 100 ms, the client asks its server and another
+     * one for their status, and a further one if that one is silent or has no leader.
      *
      * <ul>
      *   <li>If the server is silent or cut off, and the others follow another leader, the client
@@ -773,7 +773,13 @@ public final class RaftClient<C, R> implements AutoCloseable {
      *   <li>If the server answers, but has not completed the request, the client keeps waiting, and
      *       after 3 s also asks a second server. If the request's timeout is below 6 s and the
      *       server has completed nothing meanwhile, the client asks after half of that timeout.
+     *   <li>If a follower rejects the request because of its own disk or state machine, the client
+     *       leaves it at once.
      * </ul>
+     *
+     * <p>Requests leave a server whose handshake takes more than 2 s, but the client still uses
+     * that connection if it is ready within 10 s. After repeated slow or rejected handshakes, it
+     * avoids that address for a random time of up to 3.2 s.
      *
      * <p>If a server does not answer, the client repeats a call of {@code changes} on another
      * server after 3 s, and a watch after 5 s. It never moves a call that administers the cluster
