@@ -7,7 +7,7 @@ import java.util.TreeMap;
 
 /** The attribute with which a member announces a separate address for clients. */
 public final class ClientAddress {
-  /** Operators set this attribute by its name, which {@code docs/operate/deployment.md} states. */
+  /** The attribute with the address for clients. Operators set this attribute by its name. */
   private static final String ATTRIBUTE = "quorate.clients";
 
   private ClientAddress() {}

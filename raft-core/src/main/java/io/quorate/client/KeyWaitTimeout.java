@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
  * keys are off. Nodes and clients follow the same rule.
  */
 public final class KeyWaitTimeout {
-  /** Time in which a healthy cluster switches the keys on. {@code RaftNode.propose} states it. */
+  /** Time in which a healthy cluster switches the keys on. */
   static final long NANOS = TimeUnit.SECONDS.toNanos(3);
 
   /**

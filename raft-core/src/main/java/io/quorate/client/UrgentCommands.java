@@ -33,10 +33,7 @@ import io.quorate.session.SessionCommand;
  * </ul>
  */
 public interface UrgentCommands {
-  /**
-   * Number of bytes that urgent commands may use beyond each limit of the other commands.
-   * {@code docs/operate/configuration.md} states it.
-   */
+  /** Number of bytes that urgent commands may use beyond each limit of the other commands. */
   int RESERVE_BYTES = 2 << 20;
 
   /** The rule of all other codecs. */

@@ -19,10 +19,7 @@ final class BacklogLogRetention {
   /** Number of election timeouts for which a follower may receive nothing, or gain nothing. */
   private static final int MAX_IDLE_TIMEOUTS = 10;
 
-  /**
-   * Number of compactions in a row at which a follower may have gained nothing.
-   * {@code SnapshotPolicy.Builder.trailingEntries} states this limit and the one above.
-   */
+  /** Number of compactions in a row at which a follower may have gained nothing. */
   private static final int MAX_COMPACTIONS_WITHOUT_GAIN = 1;
 
   /** The committed entries that one follower lacks. */

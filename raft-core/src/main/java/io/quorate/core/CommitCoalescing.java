@@ -22,7 +22,7 @@ import io.quorate.model.NodeId;
 final class CommitCoalescing {
   /**
    * Number of its own delays for which a consent holds. The follower renews it after half. With the
-   * default delay of 50 ms, this gives the 2 s that {@code RaftServer} states.
+   * default delay of 50 ms, a consent holds for 2 s.
    */
   static final int CONSENT_DELAYS = 40;
 

@@ -49,8 +49,8 @@ final class Formation {
   private static final long LAST_PAUSE_NANOS = 600_000_000_000L;
 
   /**
-   * Time after the last call of a member for which a seed goes on listening.
-   * {@code docs/use/own-parts.md} states it, because a transport must reconnect sooner.
+   * Time after the last call of a member for which a seed goes on listening. A transport must
+   * reconnect sooner.
    */
   static final long CALL_TIMEOUT_NANOS = 3_000_000_000L;
 

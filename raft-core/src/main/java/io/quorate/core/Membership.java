@@ -28,10 +28,7 @@ import org.jspecify.annotations.Nullable;
  * asks the members before the voters change.
  */
 record Membership(NodeState state, LeaderLog leaderLog, MemberDetails details) {
-  /**
-   * Number of election timeouts without progress after which the leader gives up a learner.
-   * {@code docs/operate/membership.md} states this number.
-   */
+  /** Number of election timeouts without progress after which the leader gives up a learner. */
   private static final int MAX_IDLE_TIMEOUTS = 10;
 
   /** Number of election timeouts for which the leader waits until members support a version. */

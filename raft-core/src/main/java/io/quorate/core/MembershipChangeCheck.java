@@ -20,13 +20,12 @@ record MembershipChangeCheck(NodeState state, MemberProbe memberProbe) {
   /**
    * Number of election timeouts for which the successor may gain nothing. A state machine shows no
    * progress while it restores a snapshot, which can take minutes.
-   * {@code docs/operate/membership.md} states this number.
    */
   private static final int MAX_ELECTION_TIMEOUTS = 300;
 
   /**
    * One pause of a member must not undo a change whose new voters have already caught up. A round
-   * lasts an election timeout, and {@code RaftNode.change} states the resulting time.
+   * lasts an election timeout.
    */
   private static final int MAX_MISSED_ROUNDS = 2;
 

@@ -14,10 +14,7 @@ import org.jspecify.annotations.Nullable;
  * would let every request wait.
  */
 final class PlannedTransfer {
-  /**
-   * Number of election timeouts for which the target may gain nothing on the leader.
-   * {@code RaftNode.transferLeadership} states this number.
-   */
+  /** Number of election timeouts for which the target may gain nothing on the leader. */
   private static final int MAX_IDLE_TIMEOUTS = 10;
 
   /** Requests that wait for this transfer. */

@@ -28,7 +28,7 @@ final class ReadRounds {
   /** A read of another server. */
   record Remote(NodeId from, long request) implements ReadRequest {}
 
-  /** {@code docs/operate/configuration.md} states this limit. */
+  /** Number of waiting reads from which further ones are rejected. */
   private static final int MAX_WAITING = 1 << 16;
 
   private static final int MAX_UNDER_WAY = 2;

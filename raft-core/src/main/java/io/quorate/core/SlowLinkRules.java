@@ -16,10 +16,7 @@ import org.jspecify.annotations.Nullable;
  * message, because the other server may have stopped working for this group.
  */
 record SlowLinkRules(NodeState state, QuorumCheck quorumCheck, RelaySource relaySource) {
-  /**
-   * Number of election timeouts after the last whole message for which bytes count.
-   * {@code docs/operate/deployment.md} and {@code docs/understand/exceptions.md} state this number.
-   */
+  /** Number of election timeouts after the last whole message for which bytes count. */
   static final int MAX_TIMEOUTS = 30;
 
   /** Notes that bytes of an incomplete message arrive from another server. */

@@ -25,7 +25,7 @@ final class NewCommandCheck {
    */
   private record Sample(Bytes command, String novelty) {}
 
-  /** {@link Rehearsal#run(Release, Release)} states this number. */
+  /** Largest number of failed commands that are tried again. */
   private static final int MAX_FAILED = 100;
 
   /**

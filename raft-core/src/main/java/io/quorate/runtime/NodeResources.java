@@ -32,15 +32,13 @@ final class NodeResources {
 
   /**
    * Short, because a user's callback may wait until the node is closed. An example is a callback
-   * that ends the process while a shutdown hook closes the node. {@code RaftNode.whileLeader}
-   * states this time.
+   * that ends the process while a shutdown hook closes the node.
    */
   private static final long CALLBACK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /**
    * Time in which a state machine may still work on requests whose callers wait, because nobody
    * could learn their outcomes later. It is enough unless the state machine is slow or behind.
-   * {@code RaftNode.close} states this time and the next.
    */
   private static final long GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 

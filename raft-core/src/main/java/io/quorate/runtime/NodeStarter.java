@@ -29,8 +29,7 @@ public final class NodeStarter {
 
   /**
    * Longest delay of a message that only reports a commit. Without the delay, a leader with few
-   * commands would send twice as many messages. {@code RaftServer} and {@code docs/use/groups.md}
-   * state this delay and the next.
+   * commands would send twice as many messages.
    */
   private static final long COMMIT_DELAY_NANOS = 5_000_000;
 
@@ -41,8 +40,8 @@ public final class NodeStarter {
   private static final int THRIFT_WINDOW = 32;
 
   /**
-   * A witness applies nothing, and sends entries only in the short times in which it leads.
-   * {@code RaftServer.Builder.memoryBytes} states this size.
+   * Size of a witness's cache. A witness applies nothing, and sends entries only in the short times
+   * in which it leads.
    */
   private static final long WITNESS_CACHE_BYTES = 64 << 10;
 

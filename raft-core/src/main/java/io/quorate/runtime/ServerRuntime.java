@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
 public sealed class ServerRuntime permits SingleNodeServer {
   private static final SafeLogger LOG = SafeLogger.limited(ServerRuntime.class);
 
-  /** {@code RaftNode.close} and {@code RaftServer.close} state this time. */
+  /** Longest time for each wait of a close, as for a hand-over or a state machine. */
   static final Duration CLOSE_LIMIT = Duration.ofSeconds(10);
 
   private final ServerNodes nodes = new ServerNodes();

@@ -21,15 +21,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class KeyTable {
   /**
-   * Size of the largest result that is kept. {@code docs/use/idempotency-keys.md} states it.
-   * {@link KeyTableEntry#readFrom} refuses a larger one in a snapshot.
+   * Size of the largest result that is kept. {@link KeyTableEntry#readFrom} refuses a larger one in
+   * a snapshot.
    */
   static final int MAX_RESULT_BYTES = 64 << 10;
 
-  /**
-   * Room for results, for each key that the table may have. One result may use that of others. The
-   * Javadoc of {@code RaftNode.Builder} and {@code docs/use/idempotency-keys.md} promise this size.
-   */
+  /** Room for results, for each key that the table may have. One result may use that of others. */
   private static final int RESULT_BYTES_PER_KEY = 256;
 
   private static final SessionDecision APPLY = new SessionDecision.Apply();

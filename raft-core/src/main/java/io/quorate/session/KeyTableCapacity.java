@@ -9,9 +9,6 @@ package io.quorate.session;
  * @param fullUntil time until which the table refuses new keys, or 0 if it has room
  */
 public record KeyTableCapacity(KeyLimits limits, long nearlyFullUntil, long fullUntil) {
-  /**
-   * {@code docs/use/idempotency-keys.md} and {@code docs/operate/troubleshooting.md} state this
-   * share.
-   */
+  /** Share of the keys from which the table counts as nearly full. */
   public static final int NEARLY_FULL_PERCENT = 80;
 }

@@ -25,7 +25,7 @@ public final class KeyedCommand {
   static final int KEY_AT = 16;
   static final int FINGERPRINT_AT = 32;
 
-  /** {@code docs/use/idempotency-keys.md} and {@code docs/use/spring-boot.md} state this length. */
+  /** Largest number of characters in a key. */
   private static final int MAX_KEY_LENGTH = 1024;
 
   private static final long MARK_HIGH = 0xF75C_91D3_0B6E_A428L;

@@ -26,10 +26,7 @@ public record SessionLimits(boolean ofServer, int sessions, int sessionBytes) {
   /** Maximum size of all sessions of one kind. */
   public static final int MAX_TOTAL_BYTES = 1 << 28;
 
-  /**
-   * The limits for remote clients: 1024 sessions of 64 KiB. {@code docs/use/clients.md} states the
-   * number of sessions, and {@code RaftNode.Builder.clients} the 32 KiB for responses.
-   */
+  /** The limits for remote clients: 1024 sessions of 64 KiB. */
   public static final SessionLimits CLIENTS = new SessionLimits(false, 1024, 64 << 10);
 
   /**

@@ -39,17 +39,12 @@ import java.util.function.LongSupplier;
 final class ChannelTransport implements Transport {
   private static final SafeLogger LOG = SafeLogger.limited(ByteTransport.class);
 
-  /**
-   * {@link ByteTransport#of} and {@code docs/use/own-parts.md} state this size and the next one.
-   */
+  /** Room in each packet for the headers. */
   private static final int HEADER_BYTES = 64 << 10;
 
   private static final int MIN_PACKET_BYTES = 2 << 20;
 
-  /**
-   * Each member asks for this server's features once a second, but may have to reconnect first. The
-   * Javadoc of {@link ByteTransport.Channel#send} states this time.
-   */
+  /** Each member asks for this server's features once a second, but may have to reconnect first. */
   private static final Duration CALL_TIME = Duration.ofSeconds(3);
 
   private final NodeId self;

@@ -17,10 +17,7 @@ import org.sqlite.SQLiteLimits;
 
 /** The connection that writes. A batch is a transaction, and each command is a savepoint in it. */
 final class CommandRunner implements AutoCloseable {
-  /**
-   * The limit for a row or a value, which the digest and the functions copy into the heap.
-   * {@code docs/use/sqlite.md} states it.
-   */
+  /** The limit for a row or a value, which the digest and the functions copy into the heap. */
   static final int MAX_ROW_BYTES = 64 << 20;
 
   private static final int OLDEST_MINOR_VERSION = 49;

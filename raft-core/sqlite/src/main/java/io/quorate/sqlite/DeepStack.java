@@ -25,10 +25,7 @@ import org.sqlite.SQLiteConnection;
 final class DeepStack implements AutoCloseable {
   private static final SafeLogger LOG = SafeLogger.limited(SqliteStateMachine.class);
 
-  /**
-   * No statement within SQLite's limit of a million bytes has more levels by itself.
-   * {@code docs/use/sqlite.md} states both limits.
-   */
+  /** No statement within SQLite's limit of a million bytes has more levels by itself. */
   static final long MAX_LEVELS = 1_000_000;
 
   /** The levels that fit into the JVM's default stack, beside the caller's frames. */

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * {@link WriteAheadLog} finds a moment without any.
  */
 final class ReadGate {
-  /** {@link SqliteStateMachine#read} and {@code docs/use/sqlite.md} state this time. */
+  /** Longest time for which a read waits while the reads are paused. */
   static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /** The number of reads within which a thread is, in any database. */

@@ -22,8 +22,8 @@ final class ReaderPool {
   private static final int STEPS_PER_CHECK = 10_000;
 
   /**
-   * Only a read that the node does not know can hold up a restore here. It may be an export.
-   * {@link SqliteStateMachine#read} states this time.
+   * Longest time for which a restore waits for reads. Only a read that the node does not know can
+   * hold up a restore here. It may be an export.
    */
   private static final long RESTORE_WAIT_NANOS = TimeUnit.SECONDS.toNanos(30);
 

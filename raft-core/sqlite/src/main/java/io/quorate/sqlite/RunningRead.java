@@ -12,10 +12,7 @@ import org.sqlite.core.Codes;
 
 /** One read, and the two reasons to end its queries: their timeout, and a server that waits. */
 final class RunningRead implements GuardedConnection.Interceptor {
-  /**
-   * The time that a read gets after the server has begun to wait. A close waits twice as long.
-   * {@link SqliteStateMachine#read} states this time.
-   */
+  /** The time that a read gets after the server has begun to wait. A close waits twice as long. */
   static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private static final int LOGGED_CHARACTERS = 200;

@@ -27,7 +27,7 @@ final class WriteAheadLog {
   private static final SafeLogger LOG = SafeLogger.limited(SqliteStateMachine.class);
   private static final long CHECKPOINT_BYTES = 32_768_000;
 
-  /** The size above which the WAL is emptied. {@code docs/use/sqlite.md} states it. */
+  /** The size above which the WAL is emptied. */
   private static final long USUAL_BYTES = 64 << 20;
 
   private static final int WAIT_FOR_READS_MILLIS = 100;

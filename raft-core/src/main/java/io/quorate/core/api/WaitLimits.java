@@ -5,8 +5,6 @@ package io.quorate.core.api;
  * The times by which a server judges how long work waits, in nanoseconds. A forwarded command needs
  * about twice as long as a commit. The gaps between the limits are wider, so that all servers
  * notice a shared slowness before any of them takes it for its own.
- * {@code docs/operate/monitoring.md} states {@link #slow}, {@link #late} and {@link #failing} for
- * the default request timeout.
  *
  * @param timeout the request timeout, or 0 if nothing is judged
  */

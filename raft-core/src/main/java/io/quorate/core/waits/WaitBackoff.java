@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The calm time begins at one request timeout, and grows to at most 64.
  */
 public final class WaitBackoff {
-  /** {@code docs/operate/monitoring.md} states how often the leadership may move. */
+  /** Number of leaders in a row that this server helps to replace without a calm time. */
   private static final int MAX_MOVES = 2;
 
   /** Number of election timeouts within which the election of a challenger should have ended. */

@@ -11,11 +11,7 @@ import java.io.IOException;
  * <p>Design: {@code docs/design/storage.md}.
  */
 public final class DiskSpaceCheck {
-  /**
-   * Number of segments for which a disk must have space, or it counts as full. {@code SegmentLog}
-   * and {@code docs/operate/recovery.md} state the sizes that result from this number and the next
-   * one.
-   */
+  /** Number of segments for which a disk must have space, or it counts as full. */
   private static final int MIN_SEGMENTS = 2;
 
   /** Number of segments for which a full disk must have space, or it stays full. */

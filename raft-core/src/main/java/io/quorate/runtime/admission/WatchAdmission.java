@@ -32,7 +32,7 @@ public final class WatchAdmission {
     this.watches = watches;
   }
 
-  /** Returns the budget of the watches. {@code docs/use/watches.md} states this share. */
+  /** Returns the budget of the watches. */
   private long maxBytes() {
     return node.config().maxPendingBytes() / 2;
   }

@@ -42,10 +42,7 @@ public final class ResultCache {
     this.maxBytes = maxBytes;
   }
 
-  /**
-   * Creates the cache of a server: 64 MiB, but at most a sixteenth of the heap.
-   * {@code RaftNode.Builder.clients} states both limits.
-   */
+  /** Creates the cache of a server: 64 MiB, but at most a sixteenth of the heap. */
   public static ResultCache ofServer() {
     return new ResultCache(Math.min(MAX_BYTES, Runtime.getRuntime().maxMemory() / 16));
   }

@@ -19,10 +19,7 @@ public final class Timers {
   /** The deadline of a state without timers. */
   public static final long NONE = Long.MAX_VALUE;
 
-  /**
-   * Number of calls in a row that stops a server if they do not move a database's deadline on.
-   * {@code TimedStateMachine} and {@code docs/use/timers.md} state it.
-   */
+  /** Number of calls in a row that stops a server if they do not move a database's deadline on. */
   public static final int MAX_UNMOVED_CALLS = 100_000;
 
   private static final SafeLogger LOG = SafeLogger.limited(Timers.class);

@@ -38,10 +38,7 @@ public final class ServerMemory {
 
   private final long maxUnwritten;
 
-  /**
-   * Divides this number of bytes, which is at least 16. {@code RaftServer.Builder.memoryBytes} and
-   * {@code docs/operate/configuration.md} state the shares of the two kinds of requests.
-   */
+  /** Divides this number of bytes, which is at least 16. */
   public ServerMemory(long bytes) {
     requests = new SharedBudget(bytes / 4);
     maxUnwritten = bytes / 4;

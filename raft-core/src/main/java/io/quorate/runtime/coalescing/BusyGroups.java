@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Counts the groups of a server that write entries within the same short window of time. Safe for
- * use by any thread. {@code RaftServer} states both times of this class.
+ * use by any thread.
  */
 public final class BusyGroups {
   static final long WINDOW_NANOS = TimeUnit.MILLISECONDS.toNanos(20);

@@ -24,7 +24,7 @@ import java.util.function.Consumer;
  * at every start would need no stored fact, but would cost each restart a commit for each entry.
  */
 public final class StateBatch {
-  /** Time after which a batch takes no further entry. {@link DurableStateMachine} states it. */
+  /** Time after which a batch takes no further entry. */
   static final long MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
   private final DurableStateMachine<?, ?> stateMachine;

@@ -8,10 +8,7 @@ import io.quorate.text.FindingKind;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The finding of a partial failure. It moves no leader, and changes no readiness.
- * {@code docs/operate/monitoring.md} states its two percentages.
- */
+/** The finding of a partial failure. It moves no leader, and changes no readiness. */
 final class DegradedFinding {
   private static final int MIN_REQUESTS = 20;
   private static final int TIMEOUT_PERCENT = 10;

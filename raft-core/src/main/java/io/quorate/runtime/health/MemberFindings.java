@@ -35,7 +35,7 @@ final class MemberFindings {
   /** Time after which a member counts as stuck if it lacks entries and receives none. */
   private static final long STUCK_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-  /** {@code docs/operate/troubleshooting.md} states this limit. */
+  /** Difference between two clocks from which it is reported. */
   private static final long MAX_CLOCK_MILLIS = TimeUnit.SECONDS.toMillis(10);
 
   /**

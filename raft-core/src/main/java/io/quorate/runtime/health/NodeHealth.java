@@ -29,7 +29,6 @@ public final class NodeHealth {
   /**
    * Longest time for which a restarted node is not ready because no majority has compared its
    * state. The others may be down, or of a release that sends no verdict.
-   * {@code docs/operate/monitoring.md} states this time.
    */
   private static final long VERDICT_NANOS = TimeUnit.SECONDS.toNanos(5);
 

@@ -31,10 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class ServerHealth {
   private static final SafeLogger LOG = SafeLogger.limited(ServerHealth.class);
 
-  /**
-   * Average time of a sync from which on the disk counts as slow.
-   * {@code docs/operate/troubleshooting.md} states this time and the next.
-   */
+  /** Average time of a sync from which on the disk counts as slow. */
   private static final long SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   /** Time after which a single sync is a problem. */

@@ -6,7 +6,6 @@ import java.util.concurrent.TimeUnit;
 /**
  * The buckets of a histogram of durations. Each power of two has eight, so a duration read from the
  * histogram is at most 12.5 % too long. Durations below 8 µs are rounded up to a microsecond.
- * {@code RaftMetrics.Latency} states the 12.5 %.
  */
 final class Buckets {
   private static final int BITS = 3;

@@ -11,10 +11,7 @@ import jdk.jfr.Name;
 import jdk.jfr.StackTrace;
 import jdk.jfr.Timespan;
 
-/**
- * Events for the flight recorder of the JDK. They cost almost nothing while no recording runs.
- * {@code docs/operate/monitoring.md} lists their names.
- */
+/** Events for the flight recorder of the JDK. They cost almost nothing while no recording runs. */
 final class FlightEvents {
   private FlightEvents() {}
 

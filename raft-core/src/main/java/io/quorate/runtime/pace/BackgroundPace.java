@@ -44,10 +44,7 @@ public final class BackgroundPace {
    */
   private static final int LEAD_OVER_LOG = 2;
 
-  /**
-   * Most log that all groups together keep for absent members. {@code docs/operate/sizing.md}
-   * states this size, and the quarter in {@link #retainLog}.
-   */
+  /** Most log that all groups together keep for absent members. */
   private static final long MAX_RETAINED_BYTES = 1L << 30;
 
   /** Space that this log leaves alone, because the log's files grow and shrink in large steps. */

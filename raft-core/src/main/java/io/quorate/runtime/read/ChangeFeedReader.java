@@ -46,10 +46,7 @@ public record ChangeFeedReader(
    */
   public record Done(List<PendingFeedRead<?>> unanswered, long answeredBytes) implements LoopTask {}
 
-  /**
-   * Limits for one answer. A single larger command is an answer of its own.
-   * {@code RaftNode.changes} and {@code docs/use/change-feed.md} state the size.
-   */
+  /** Limits for one answer. A single larger command is an answer of its own. */
   static final int MAX_BYTES = 256 << 10;
 
   static final int MAX_ENTRIES = 4096;

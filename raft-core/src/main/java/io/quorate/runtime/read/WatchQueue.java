@@ -16,8 +16,8 @@ final class WatchQueue {
   private static final long TURN_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
 
   /**
-   * Length of the pause after a turn, as a multiple of the time that was spent in vain. The Javadoc
-   * of {@code RaftNode.readWhen} states the resulting share of a sixteenth.
+   * Length of the pause after a turn, as a multiple of the time that was spent in vain. So such
+   * conditions get a sixteenth of the time.
    */
   private static final int PAUSE_FACTOR = 15;
 

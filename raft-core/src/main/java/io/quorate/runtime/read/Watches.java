@@ -32,10 +32,7 @@ import org.jspecify.annotations.Nullable;
  * have one. Crowded keys, watches without a key, and all watches after a restore share the other.
  */
 public final class Watches {
-  /**
-   * Number of watches of one key beyond which they would hold up those of other keys. The Javadoc
-   * of {@code WatchKeys} states this number.
-   */
+  /** Number of watches of one key beyond which they would hold up those of other keys. */
   static final int MAX_PROMPT = 32;
 
   /** The watches of the node whose applier runs on this thread. */

@@ -21,7 +21,7 @@ public final class LeaderServiceRunner implements LeaderService.Registration {
 
   private static final long FIRST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  /** The Javadoc of {@code LeaderService} states this limit. */
+  /** Longest pause before a failed start is tried again. */
   private static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   /** Starts the service of a user in a term that this server leads. */

@@ -16,7 +16,6 @@ import io.quorate.SnapshotPolicy;
 public final class AdaptiveSchedule {
   /**
    * Largest factor by which a large snapshot raises the limits. It bounds the replay at a start.
-   * The Javadoc of {@code SnapshotPolicy} and {@code docs/operate/configuration.md} state it.
    */
   private static final int MAX_STRETCH = 10;
 

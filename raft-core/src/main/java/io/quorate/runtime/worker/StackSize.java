@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 /** The stack of the threads that apply commands. A thread occupies only the part that it uses. */
 public final class StackSize {
   /**
-   * Native code such as SQLite recurses deeply, and an overflow there ends the process.
-   * {@code docs/use/sqlite.md} states this size.
+   * Smallest size of the stack. Native code such as SQLite recurses deeply, and an overflow there
+   * ends the process.
    */
   private static final long LEAST_BYTES = 8 << 20;
 

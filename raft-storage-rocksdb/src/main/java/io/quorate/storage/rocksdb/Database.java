@@ -34,7 +34,7 @@ import org.rocksdb.WriteOptions;
  * <p>Any thread may use the database. No method may be called after {@link #close}.
  */
 final class Database implements AutoCloseable {
-  /** {@link RocksDbOptions} and {@code docs/operate/configuration.md} state this number. */
+  /** Largest number of memtables. */
   private static final int MEMTABLES = 4;
 
   private static final int RECYCLED_WAL_FILES = 8;
@@ -47,10 +47,7 @@ final class Database implements AutoCloseable {
 
   private static final int SCAN_READAHEAD_BYTES = 2 << 20;
 
-  /**
-   * Memory for blocks that are read more than once. Only followers that lag behind need them.
-   * {@link RocksDbOptions} states this size.
-   */
+  /** Memory for blocks that are read more than once. Only followers that lag behind need them. */
   static final int BLOCK_CACHE_BYTES = 16 << 20;
 
   private final Path directory;

@@ -77,10 +77,7 @@ enum Problem {
     return hadNoEffect ? Optional.of(UNAVAILABLE) : Optional.empty();
   }
 
-  /**
-   * The names of the constants become these types, which clients compare.
-   * {@code docs/use/spring-boot.md} lists them with their statuses.
-   */
+  /** The names of the constants become these types, which clients compare. */
   String type() {
     return "urn:quorate:" + name().toLowerCase(Locale.ROOT).replace('_', '-');
   }

@@ -29,7 +29,7 @@ public final class CheckedSnapshots<S> {
   private static final String NULL_KEY =
       "A map has the key null, which JSON lacks. Remove that entry with a command, and refuse null in validate().";
 
-  /** A recursive type has paths without number. {@link JsonSharing#WARN} states this limit. */
+  /** Limit of the reported paths. A recursive type has paths without number. */
   private static final int MAX_REPORTED_PATHS = 10;
 
   private final Logger log;

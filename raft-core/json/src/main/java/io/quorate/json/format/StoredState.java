@@ -19,10 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param <S> type of the state
  */
 public final class StoredState<S> {
-  /**
-   * Size of a snapshot from which a restore first drops the old state. The Javadoc of
-   * {@code JsonStateMachine} states it.
-   */
+  /** Size of a snapshot from which a restore first drops the old state. */
   private static final int LARGE_BYTES = 1 << 20;
 
   private final StoredJson<S> json;

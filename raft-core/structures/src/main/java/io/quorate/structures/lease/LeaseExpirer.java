@@ -36,10 +36,7 @@ import org.jspecify.annotations.Nullable;
 public final class LeaseExpirer implements LeaseObserver {
   public static final long FOLLOWER_DELAY_NANOS = MILLISECONDS.toNanos(500);
 
-  /**
-   * Time after which the rest of a lease is written to the log, for servers that restart. The
-   * Javadoc of {@code FencedLock} states this time.
-   */
+  /** Time after which the rest of a lease is written to the log, for servers that restart. */
   static final long REPORT_NANOS = MINUTES.toNanos(1);
 
   private static final SafeLogger LOG = SafeLogger.queued(LeaseExpirer.class);

@@ -22,7 +22,7 @@ public final class LeaseShares {
 
   private static final int TICKS = 20;
 
-  /** {@code docs/use/locks.md} and the Javadoc of {@code LockHandle.isHeld} state this 85 %. */
+  /** Age up to which a holder counts its lock as held: 85 % of the lease. */
   private static final int TRUSTED_TICKS = 17;
 
   private static final int TICKS_TO_RENEWAL = 5;

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * {@code anyOf} call no such method, so the first and the latest futures are always kept.
  */
 final class LossSignal {
-  /** The Javadoc of {@code FencedLock.whenLost} states twice this number. */
+  /** Number of the oldest futures, and of the newest, that a sweep always keeps. */
   private static final int KEPT = 64;
 
   // Nobody else would tell the holder.
@@ -114,7 +114,7 @@ final class LossSignal {
    * threads.
    */
   private final class Relay implements Runnable {
-    /** The Javadoc of {@code ProcessLease.whenLost} states this number. */
+    /** Largest number of tasks that complete futures at the same time. */
     private static final int MAX_TASKS = 256;
 
     private final Executor tasks;

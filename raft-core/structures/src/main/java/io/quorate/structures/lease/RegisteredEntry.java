@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * the claim, and when the {@link RemovalWatcher} asks for one.
  */
 public final class RegisteredEntry implements Scope.Activity {
-  /** The Javadoc of {@code Registration.close} states this time. */
+  /** Longest time for which a close waits for the removal of the entry. */
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
 
   private final RegistrationContext context;

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 final class RemovalWatcher {
   /**
    * A remote client has room for these in {@code RunningClient.RESERVED_WATCHES}, beyond the
-   * watches of its listeners. The Javadoc of {@code Registration} states this number.
+   * watches of its listeners.
    */
   private static final int MAX_WATCHES = 32;
 

@@ -17,13 +17,10 @@ import java.util.function.Supplier;
  * </ol>
  */
 public final class Shutdown {
-  /**
-   * Time in which a service must stop, and in which a holder must unlock during a close.
-   * {@code Structures.close}, {@code Candidate} and {@code docs/use/locks.md} state this time.
-   */
+  /** Time in which a service must stop, and in which a holder must unlock during a close. */
   public static final Duration GRACE = Duration.ofSeconds(10);
 
-  /** Longest time for each of the last two steps. {@code Structures.close} states it. */
+  /** Longest time for each of the last two steps. */
   private static final Duration STEP = Duration.ofSeconds(3);
 
   /** Twice the time of all steps. It matters only if the timer has failed. */

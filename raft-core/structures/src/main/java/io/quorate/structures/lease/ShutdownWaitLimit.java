@@ -16,10 +16,7 @@ import java.util.function.Predicate;
  * must go on. So a wait ends when this process has not been granted that lock for some time.
  */
 public final class ShutdownWaitLimit {
-  /**
-   * Time for which this process waits for a lock that somebody else holds. The Javadoc of
-   * {@code Structures} states this time and {@link #FOR_THE_CLUSTER}.
-   */
+  /** Time for which this process waits for a lock that somebody else holds. */
   public static final Duration FOR_A_HOLDER = Duration.ofSeconds(2);
 
   /** Time for which it waits for a cluster that does not answer, as during an election. */

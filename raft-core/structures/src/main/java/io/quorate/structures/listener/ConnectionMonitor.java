@@ -35,7 +35,7 @@ public final class ConnectionMonitor {
   /** A question that the servers of every release answer. */
   private static final Question PROBE = new Question.CounterValue("-");
 
-  // The Javadoc of Structures states these bounds, and that a period is a quarter of the lease.
+  // Bounds of the period, which is a quarter of the lease.
   private static final long MIN_PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
   private static final long MAX_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(5);
   private static final int TICKS_IN_PERIOD = 5;

@@ -16,8 +16,7 @@ public final class MapFeeds {
   /**
    * A feed of a prefix fetches only its own values, but a remote watch costs periodic reads, and a
    * server of preview 5 ends it at each write of the map. So further prefixes share one feed of
-   * their whole map. {@code ReplicatedMap.addPrefixListener} states this number and
-   * {@link #MIN_NARROW_FEEDS}.
+   * their whole map.
    */
   public static final int MAX_NARROW_FEEDS = 16;
 

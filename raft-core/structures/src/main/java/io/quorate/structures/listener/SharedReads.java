@@ -35,7 +35,7 @@ import java.util.function.Consumer;
 public final class SharedReads {
   public static final int MAX_IN_FLIGHT = 16;
 
-  /** The budget, which the Javadoc of {@code Subscription} states. */
+  /** Size of the waiting values from which no further read starts. */
   public static final long MAX_WAITING_BYTES = 16 << 20;
 
   private static final int KEY_OVERHEAD = 128;

@@ -21,10 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The group as one of its members reaches it. */
 public final class NodeGroup implements Group {
-  /**
-   * The limit of listeners, unless the node has room for more watches. {@code docs/use/maps.md},
-   * {@code ReplicatedMap} and {@code LeaderElection} state this number.
-   */
+  /** The limit of listeners, unless the node has room for more watches. */
   public static final int MAX_LISTENERS = 1 << 17;
 
   /** A local watch sleeps through an outage. Only the next one fails, and so causes a warning. */

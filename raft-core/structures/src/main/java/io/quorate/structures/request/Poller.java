@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  * for use by any thread.
  */
 public final class Poller {
-  /** The Javadoc of {@code Subscription} states this number and {@link #PAUSE_NANOS}. */
+  /** Largest number of reads that are open at the same time. */
   public static final int MAX_IN_FLIGHT = 64;
 
   /** The timeout of a watch that is repeated anyway. Each new watch of a client costs packets. */

@@ -28,7 +28,6 @@ import org.jspecify.annotations.Nullable;
 public final class ThreadScheduler implements Scheduler {
   private static final SafeLogger LOG = SafeLogger.of(ThreadScheduler.class);
 
-  // The Javadoc of Structures states both numbers of threads.
   private static final int CALLBACK_THREADS = 16;
   private static final int MAX_SPARE_THREADS = 1000;
   private static final int IDLE_SECONDS = 10;

@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The limits that no setting changes. Each check throws an {@link IllegalArgumentException}. The
- * public Javadoc and {@code docs/use/maps.md} state most of these limits. Commands are also checked
- * when they are decoded, so a stricter limit can make existing logs unreadable.
+ * The limits that no setting changes. Each check throws an {@link IllegalArgumentException}.
+ * Commands are also checked when they are decoded, so a stricter limit can make existing logs
+ * unreadable.
  */
 public final class Bounds {
   public static final int MAX_VALUE_BYTES = 1 << 20;

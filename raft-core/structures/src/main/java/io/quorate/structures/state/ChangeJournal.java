@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * restore has lost. The cursor 0 stands for an empty map.
  */
 final class ChangeJournal {
-  /** {@code ReplicatedMap.addPrefixListener} states about how many keys fit into this size. */
+  /** Size of the remembered changes beyond which the oldest are forgotten. */
   static final int MAX_BYTES = 8 << 20;
 
   private static final int RECORD_OVERHEAD = 128;

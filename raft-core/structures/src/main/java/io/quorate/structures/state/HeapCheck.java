@@ -32,7 +32,7 @@ final class HeapCheck {
     }
   }
 
-  /** Estimates the heap of a full state. {@code docs/use/maps.md} states it for the defaults. */
+  /** Estimates the heap of a full state. */
   private static long largestState(Limits limits) {
     return Math.min(limits.mapBytes(), (long) limits.mapEntries() * Bounds.MAX_VALUE_BYTES)
         + Math.min(limits.mapEntries(), limits.mapBytes() / Maps.ENTRY_OVERHEAD) * OWNERSHIP_BYTES

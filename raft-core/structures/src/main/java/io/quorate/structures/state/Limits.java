@@ -14,7 +14,7 @@ package io.quorate.structures.state;
 public record Limits(int lockRequests, int waiters, int counters, int mapEntries, long mapBytes) {
   /**
    * The limits before the first {@link Command.SetLimits}, so other values would change the results
-   * of existing logs. {@code Structures.Builder} states them.
+   * of existing logs.
    */
   public static final Limits DEFAULT = new Limits(100_000, 10_000, 100_000, 250_000, 128L << 20);
 

@@ -28,18 +28,17 @@ final class Maps {
   /**
    * Bytes that an entry counts beside its names and its value: about what it needs in the heap. It
    * decides which writes are refused, so a change needs a new version of the group.
-   * {@code Structures.Builder.maxMapBytes} states it.
    */
   static final int ENTRY_OVERHEAD = 300;
 
-  /** Snapshots store slots by their numbers. {@code Versioned} states this count roughly. */
+  /** Snapshots store slots by their numbers. */
   private static final int REMOVAL_SLOTS = 1 << 16;
 
   private static final long NEVER = 0;
 
   /**
    * Entries that expire in one step from version 2 on. A step takes far less than its pause. The
-   * replicated state depends on this number and the next, and {@code ReplicatedMap} states both.
+   * replicated state depends on this number and the next.
    */
   static final int EXPIRY_BATCH = 1000;
 

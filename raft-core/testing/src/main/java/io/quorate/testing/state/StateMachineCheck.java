@@ -28,11 +28,7 @@ import org.jspecify.annotations.Nullable;
  * before the next command.
  */
 public final class StateMachineCheck<C, R> {
-  /**
-   * Number of commands around which snapshots are tried, because each costs the whole state. The
-   * Javadoc of {@code TestCluster.checkStateMachine} states this number and the one for a state on
-   * disk.
-   */
+  /** Number of commands around which snapshots are tried, because each costs the whole state. */
   private static final int PROBES_IN_MEMORY = 200;
 
   private static final int PROBES_ON_DISK = 8;

@@ -64,11 +64,7 @@ final class Renewals {
     }
   }
 
-  /**
-   * Returns why the lock is in doubt, or null. {@code docs/operate/lock-service.md} and the help of
-   * {@code --lease} state that doubt begins after half of the lease, and that {@link #nanosLeft}
-   * ends at four fifths.
-   */
+  /** Returns why the lock is in doubt, or null. Doubt begins after half of the lease. */
   @Nullable
   String doubt() {
     if (isRevoked) {

@@ -22,7 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * {@code sun.misc.Signal}, by reflection because the compiler's warning cannot be suppressed.
  */
 final class Signals implements AutoCloseable {
-  /** {@code docs/operate/lock-service.md} lists these signals. */
+  /** The signals that are passed on to the command. */
   static final List<String> FORWARDED = List.of("TERM", "INT", "HUP", "USR1", "USR2", "ALRM");
 
   static final List<String> JOB_CONTROL = List.of("TSTP", "TTIN", "TTOU", "CONT");

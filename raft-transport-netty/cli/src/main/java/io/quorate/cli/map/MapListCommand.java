@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
     name = "list",
     description = "Shows a page of the entries, in the order of their keys, or of the maps.")
 final class MapListCommand extends MapSubcommand {
-  /** {@code docs/operate/command-line.md} states this size. */
+  /** Size of the values from which a page ends. */
   private static final int MAX_PAGE_BYTES = 4 << 20;
 
   private static final int MAX_SHOWN_BYTES = 200;

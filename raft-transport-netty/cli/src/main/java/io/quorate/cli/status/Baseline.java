@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.cli.status;
 
+import io.quorate.RaftConfig;
 import io.quorate.RaftStatus;
 import io.quorate.ServerReport;
 import io.quorate.model.NodeId;
@@ -17,11 +18,8 @@ public record Baseline(List<ServerReport> reports, long ageMillis) {
   /** The baseline of a first look, against which nothing is late. */
   public static final Baseline NONE = new Baseline(List.of(), 0);
 
-  /**
-   * The default request timeout. No report tells the configured one.
-   * {@code docs/operate/command-line.md} states this time.
-   */
-  private static final long TIMEOUT_MILLIS = 10_000;
+  /** The default request timeout. No report tells the configured one. */
+  private static final long TIMEOUT_MILLIS = RaftConfig.DEFAULT.requestTimeout().toMillis();
 
   /** How an index has moved towards the entries that waited. */
   enum Pace {

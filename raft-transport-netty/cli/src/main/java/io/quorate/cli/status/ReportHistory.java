@@ -13,10 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The overviews of the last seconds, which give each group its {@link Baseline}. */
 public final class ReportHistory {
-  /**
-   * Time for which work may wait without progress. It outlasts a usual pause of a JVM.
-   * {@code docs/operate/command-line.md} states this time.
-   */
+  /** Time for which work may wait without progress. It outlasts a usual pause of a JVM. */
   static final long TIMEOUT_MILLIS = 3_000;
 
   private record Look(Overview overview, long endedAt) {}

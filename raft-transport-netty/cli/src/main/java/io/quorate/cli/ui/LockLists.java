@@ -33,10 +33,7 @@ final class LockLists {
   /** Time for which a refusal stands, because each one leaves a line in a server's log. */
   private static final long REFUSAL_MILLIS = 60_000;
 
-  /**
-   * No report tells the group of the structures, so the search tries this many.
-   * {@code docs/operate/ui.md} states this number.
-   */
+  /** No report tells the group of the structures, so the search tries this many. */
   private static final int SEARCHED_GROUPS = 8;
 
   private record Key(GroupId group, boolean ofElections) {}

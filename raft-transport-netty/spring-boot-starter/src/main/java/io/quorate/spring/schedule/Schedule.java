@@ -17,16 +17,10 @@ import org.springframework.scheduling.support.SimpleTriggerContext;
 /** The rule that tells from the last run in the cluster when the next run of a job is due. */
 @Internal
 public sealed interface Schedule {
-  /**
-   * Shorter periods are not recorded, because the loss of one run matters little for them.
-   * {@code docs/use/spring-boot.md} states this period.
-   */
+  /** Shorter periods are not recorded, because the loss of one run matters little for them. */
   Duration SHORTEST = Duration.ofMinutes(1);
 
-  /**
-   * Longest time without a leader after which a cron run is still made up. {@code LeaderOnly},
-   * {@code docs/use/spring-boot.md} and the warning of {@code MissedRunLog} state this time.
-   */
+  /** Longest time without a leader after which a cron run is still made up. */
   Duration GRACE = Duration.ofMinutes(5);
 
   /** Returns the schedule of a task, unless its period is too short. */

@@ -24,10 +24,7 @@ import org.jspecify.annotations.Nullable;
  * cluster, so a silent server gets a free trial if the budget is empty.
  */
 final class Hedging {
-  /**
-   * Number of queries that earn one second attempt. {@code RaftClient.Builder.hedgeAfter} states
-   * this budget, and the times for avoiding a server and for trials.
-   */
+  /** Number of queries that earn one second attempt. */
   private static final int COST = 10;
 
   private static final int MAX_CREDIT = 10 * COST;

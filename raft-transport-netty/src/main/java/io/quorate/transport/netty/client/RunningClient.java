@@ -50,14 +50,10 @@ import org.jspecify.annotations.Nullable;
  * session and connections. A client without a backlog never opens these.
  */
 public final class RunningClient {
-  /** {@code RaftClient.Builder.retries} and {@code docs/use/clients.md} state this time. */
+  /** Time after which a request that its server has not completed also goes to another one. */
   private static final Duration ATTEMPT = Duration.ofSeconds(3);
 
-  /**
-   * Half of the requests that a server reads from one connection, so that others still pass.
-   * {@code RaftClient.watch} and {@code docs/use/watches.md} state this limit, and that page also
-   * states the next one.
-   */
+  /** Half of the requests that a server reads from one connection, so that others still pass. */
   private static final int MAX_WATCHES = 2048;
 
   /** Further watches for a client of the structures, whose registrations watch their entries. */

@@ -27,10 +27,7 @@ import org.jspecify.annotations.Nullable;
  * {@code RouteFinder} connect again.
  */
 final class ServerMonitor {
-  /**
-   * Age from which a request is late. {@code RaftClient.Builder.retries} and
-   * {@code docs/use/clients.md} state this time.
-   */
+  /** Age from which a request is late. */
   private static final long LATE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private static final long ROUND_NANOS = TimeUnit.MILLISECONDS.toNanos(50);

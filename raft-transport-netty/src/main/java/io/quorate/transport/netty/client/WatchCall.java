@@ -20,10 +20,7 @@ import org.jspecify.annotations.Nullable;
  * first and its last request, a {@link StandingWatch} is usually one of the {@link ParkedWatches}.
  */
 public final class WatchCall<A> extends ClientCall<Optional<A>> {
-  /**
-   * Longest time for which a request waits that is not parked. {@code docs/use/watches.md} states
-   * this time.
-   */
+  /** Longest time for which a request waits that is not parked. */
   private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   static final long PARK_NANOS = TimeUnit.MILLISECONDS.toNanos(WatchTimeoutField.MAX_MILLIS);

@@ -68,18 +68,12 @@ import org.jspecify.annotations.Nullable;
 public final class SeedCallers {
   private static final SafeLogger LOG = SafeLogger.limited(SeedCallers.class);
 
-  /**
-   * A member calls at least every 200 ms, see {@code ReconnectBackoff}.
-   * {@code docs/operate/deployment.md} states the 300 ms.
-   */
-  private static final Duration MIN_LISTEN_TIME = Duration.ofMillis(300);
+  /** Shortest time for which an empty seed listens for the call of a member. */
+  public static final Duration MIN_LISTEN_TIME = Duration.ofMillis(300);
 
   private static final int MAX_CALLERS = 64;
 
-  /**
-   * The default of the JVM's DNS cache, and a margin. The warning in {@link #onCall},
-   * {@code docs/operate/recovery.md} and {@code docs/understand/exceptions.md} state this time.
-   */
+  /** The default of the JVM's DNS cache, and a margin. */
   private static final long STALE_NAME_NANOS = Duration.ofSeconds(35).toNanos();
 
   /** Opens a connection; see {@link Dialer#dial}. */

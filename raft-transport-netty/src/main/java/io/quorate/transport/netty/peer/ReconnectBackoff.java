@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.peer;
 
+import io.quorate.transport.netty.handshake.SeedCallers;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -9,12 +10,14 @@ import org.jspecify.annotations.Nullable;
 final class ReconnectBackoff {
   private static final long FIRST_RETRY_MILLIS = 50;
 
-  /**
-   * Longest pause between two attempts, so that a repaired network is soon used. It must stay below
-   * the time for which an empty seed listens for members ({@code SeedCallers}), or that seed may
-   * form a second cluster. {@code NettyTransport} states this pause and the first.
-   */
+  /** Longest pause between two attempts, so that a repaired network is soon used. */
   private static final long MAX_RETRY_MILLIS = 200;
+
+  static {
+    if (MAX_RETRY_MILLIS >= SeedCallers.MIN_LISTEN_TIME.toMillis()) {
+      throw new AssertionError("an empty seed could miss all calls, and form a second cluster");
+    }
+  }
 
   /** Longest pause of a link that is connected elsewhere. Its server may have moved for good. */
   private static final long MAX_RETURN_MILLIS = 5_000;

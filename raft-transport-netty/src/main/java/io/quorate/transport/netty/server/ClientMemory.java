@@ -19,7 +19,7 @@ import java.util.Map;
  * </ul>
  */
 final class ClientMemory {
-  /** {@code docs/operate/configuration.md} states this limit and the shares of the heap. */
+  /** Largest size of the buffers of all clients, however large the heap is. */
   private static final long MAX_BYTES = 128 << 20;
 
   /** Number of bytes of waiting requests below which a client counts as quiet. */

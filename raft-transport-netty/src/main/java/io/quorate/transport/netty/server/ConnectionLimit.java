@@ -23,10 +23,7 @@ import org.jspecify.annotations.Nullable;
  * connections, which are taken neither from the clients nor from the members.
  */
 final class ConnectionLimit {
-  /**
-   * {@code NettyTransportBuilder.maxConnections} and {@code docs/operate/configuration.md} state
-   * this number and the share of the clients.
-   */
+  /** Number of connections beyond the limit that only operators may use. */
   static final int RESERVED_FOR_OPERATORS = 8;
 
   private static final long FINDING_NANOS = TimeUnit.MINUTES.toNanos(1);

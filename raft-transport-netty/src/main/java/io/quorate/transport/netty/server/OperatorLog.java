@@ -36,7 +36,7 @@ import java.util.function.Consumer;
  * Any client may ask for the status, so that leaves no line. Any thread may pass on an answer.
  */
 final class OperatorLog {
-  /** {@code docs/operate/security.md} names this logger, so users configure it by this name. */
+  /** Users configure this logger by its name. */
   private static final SafeLogger LOG = SafeLogger.of(OperatorLog.class);
 
   private final NodeId self;

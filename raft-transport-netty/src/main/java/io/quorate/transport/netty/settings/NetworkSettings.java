@@ -47,10 +47,7 @@ public record NetworkSettings(
     return duration;
   }
 
-  /**
-   * The settings while a builder of the API collects them. {@code NettyTransportBuilder} and
-   * {@code docs/operate/configuration.md} state the defaults.
-   */
+  /** The settings while a builder of the API collects them. */
   public static final class Builder {
     private static final int MAX_CLUSTER_ID_CHARS = 200;
 

@@ -32,10 +32,7 @@ final class CertificateExpiry {
       return Chains.end(certificate);
     }
 
-    /**
-     * The warning must begin after the usual renewal, which leaves a third or a sixth.
-     * {@code docs/operate/security.md} states when the warning begins.
-     */
+    /** The warning must begin after the usual renewal, which leaves a third or a sixth. */
     boolean isDue(Instant now) {
       Duration wanted = Collections.max(List.of(validity.dividedBy(10), WEEK));
       Duration warning = Collections.min(List.of(wanted, validity.dividedBy(4), LONGEST_WARNING));

@@ -8,10 +8,7 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Options of one node. All times are in nanoseconds. {@code docs/contribute/scenarios.md} states
- * the defaults.
- */
+/** Options of one node. All times are in nanoseconds. */
 public final class NodeConfig {
   private static final long MILLISECOND = 1_000_000;
 

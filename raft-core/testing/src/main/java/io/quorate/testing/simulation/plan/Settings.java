@@ -95,10 +95,7 @@ public record Settings(
     int clientSessions,
     List<RunFeature> features) {
 
-  /**
-   * Size of the largest command: 1 KiB of the user and the number that the simulation adds.
-   * {@code docs/use/testing.md} and the Javadoc of {@code Simulation} state the 1 KiB.
-   */
+  /** Size of the largest command: 1 KiB of the user and the number that the simulation adds. */
   public static final int MAX_COMMAND_BYTES = 1024 + Long.BYTES;
 
   /** Limits for plans that people edit. Larger runs would take too long. */
