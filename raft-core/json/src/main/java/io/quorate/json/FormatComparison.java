@@ -25,6 +25,9 @@ final class FormatComparison {
   private static final Pattern WIDER = Pattern.compile("(byte|short|int)>(long|Long|int|Integer)"
       + "|(Byte|Short|Integer)>(Long|Integer)|long>Long|double>Double|boolean>Boolean");
 
+  /** The name of a collection keeps its bracket, because a record may have the same name. */
+  private static final String BETWEEN_NAMES = "(?<=<)|[>, ]+";
+
   private record Member(String type, String mark) {}
 
   private record Block(String kind, String name, Map<String, Member> members) {}
@@ -53,13 +56,14 @@ final class FormatComparison {
    *
    * @throws IllegalArgumentException if the old text is no format
    */
-  static Set<String> between(String old, String next, boolean hasKeys) {
+  static Set<String> between(String old, String next, boolean hasKeys, boolean hasClients) {
     FormatComparison all = new FormatComparison(old, next);
     if (Integer.parseInt(root(all.next, "version")) < all.oldVersion) {
       all.changes.add("The service supports a lower version than the last release, so its servers"
           + " would stop. Add withVersion(" + all.oldVersion + ").");
     }
-    for (String part : List.of("state", "commands", "queries")) {
+    // Only a remote client encodes a query.
+    for (String part : List.of("state", "commands", "queries").subList(0, hasClients ? 3 : 2)) {
       Use use = hasKeys && part.equals("commands") ? Use.KEYED_COMMAND : Use.OTHER;
       all.compareTypes("The " + part, root(all.old, part), root(all.next, part), use);
     }
@@ -97,8 +101,8 @@ final class FormatComparison {
   }
 
   private void compareTypes(String place, String from, String to, Use use) {
-    String[] olds = from.split("[<>, ]+", -1);
-    String[] nexts = to.split("[<>, ]+", -1);
+    String[] olds = from.split(BETWEEN_NAMES, -1);
+    String[] nexts = to.split(BETWEEN_NAMES, -1);
     boolean isSafe = olds.length == nexts.length;
     for (int i = 0; isSafe && i < olds.length; i++) {
       Block one = olds[i].isEmpty() ? null : old.get(olds[i]);
@@ -138,6 +142,9 @@ final class FormatComparison {
         changes.add(place + " had " + (was.mark.isEmpty() ? "no mark" : was.mark) + ", and has "
             + (now.mark.isEmpty() ? "none" : now.mark)
             + ". Keep the mark of a released part as it is.");
+      } else if (!now.mark.isEmpty() && (was.type + ">" + now.type).matches("[a-z]+>[A-Z]\\w+")) {
+        changes.add(place + " has changed from " + was.type + " to " + now.type
+            + ", so a stored 0 or false would come back as null. Keep a primitive type.");
       }
       compareTypes(place, was.type, now.type, name.equals(FormatWalk.RESULT) ? Use.RESULT : use);
     });

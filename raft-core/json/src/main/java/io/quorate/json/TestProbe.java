@@ -106,7 +106,12 @@ final class TestProbe<S> implements TypedProbe {
           + " command would fail. Turn null only into an empty list, map or string, and choose any"
           + " other default in apply.");
     }
-    return call;
+    try {
+      call.validate();
+      return call;
+    } catch (RuntimeException e) {
+      return null; // The new field stands in for an old one, so no log has this command.
+    }
   }
 
   @Override

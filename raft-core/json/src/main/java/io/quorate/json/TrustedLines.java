@@ -37,8 +37,15 @@ final class TrustedLines {
 
   private Instant periodEnd = Instant.MIN;
 
-  /** Returns a hash of the place at which a command has thrown, with its callers and causes. */
-  static int lineOf(Class<?> command, Throwable failure) {
+  /**
+   * Returns a hash of the place at which a command has thrown, with its callers and causes. The JVM
+   * drops the trace of its own exceptions in hot code, and the command's JSON then stands in for
+   * it.
+   */
+  static int lineOf(Class<?> command, byte[] json, Throwable failure) {
+    if (failure.getStackTrace().length == 0 && failure.getClass().getClassLoader() == null) {
+      return Arrays.hashCode(json);
+    }
     return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
         .limit(MAX_CAUSES)
         .flatMap(each -> Stream.of(each.getStackTrace())

@@ -58,7 +58,7 @@ public final class TypedStateMachine<S> extends PacedDigests
     digest = new PacedDigest<>(service.state);
     check = new MistakeCheck<>(service.state, service.settings.version);
     journal = new UndoJournal<>(service);
-    undo = new Undo<>(service, journal);
+    undo = new Undo<>(service, journal, stored);
     setUp();
   }
 

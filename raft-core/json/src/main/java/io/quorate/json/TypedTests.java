@@ -76,7 +76,10 @@ public final class TypedTests {
       require(
           "these changes since " + file + " are not safe:",
           FormatComparison.between(
-              Files.readString(file), format(service), service.settings.keepKeys != null));
+              Files.readString(file),
+              format(service),
+              service.settings.keepKeys != null,
+              service.settings.hasClients));
     } catch (IOException | IllegalArgumentException e) {
       throw new AssertionError(file + " cannot be read as a stored format in UTF-8: " + e, e);
     }

@@ -3,8 +3,10 @@ package io.quorate.json;
 
 import io.quorate.StateMachine;
 import io.quorate.json.format.Footprint;
+import io.quorate.json.format.StoredState;
 import io.quorate.json.format.typed.FormatLog;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -23,9 +25,11 @@ import org.jspecify.annotations.Nullable;
 final class Undo<S> {
   private final TypedService<S> service;
   private final UndoJournal<S> journal;
+  private final StoredState<S> stored;
   private final TrustedLines lines = new TrustedLines();
 
-  Undo(TypedService<S> service, UndoJournal<S> journal) {
+  Undo(TypedService<S> service, UndoJournal<S> journal, StoredState<S> stored) {
+    this.stored = stored;
     this.service = service;
     this.journal = journal;
   }
@@ -37,7 +41,7 @@ final class Undo<S> {
       return state;
     }
     UndoJournal.Call failed = journal.removeLast();
-    int line = TrustedLines.lineOf(command, failure);
+    int line = TrustedLines.lineOf(command, failed.command(), failure);
     if (lines.trusts(line, failed, journal.size())) {
       FormatLog.onNotUndone(command, index, TrustedLines.REASON, null);
       return state;
@@ -45,7 +49,7 @@ final class Undo<S> {
     boolean isUndone = false;
     try {
       boolean hasChanged = hasChanged(state, failed);
-      S before = hasChanged || service.settings.hasSetup ? journal.rebuild() : state;
+      S before = hasChanged || service.settings.hasSetup ? replacement(state, failed) : state;
       isUndone = hasChanged;
       if (isUndone) {
         FormatLog.onUndone(command, index);
@@ -68,7 +72,7 @@ final class Undo<S> {
    * then compared with itself.
    */
   private boolean hasChanged(S state, UndoJournal.Call failed) throws IOException {
-    S copy = journal.rebuild();
+    S copy = journal.rebuild(state);
     byte[] before = service.state.write(copy);
     journal.restart(before);
     long present = digestOf(state);
@@ -88,6 +92,30 @@ final class Undo<S> {
     return throwsAgain(failed, copy)
         && (!Arrays.equals(before, jsonOf(copy))
             || (watchesIndexes && Footprint.of(copy) != footprint));
+  }
+
+  /**
+   * Returns a copy of the state before a call, unless it lacks what no digest shows, such as a
+   * comparator. What a snapshot would lose of the state must therefore come from that call alone.
+   */
+  private S replacement(S state, UndoJournal.Call failed) throws IOException {
+    String loss = lossOf(state);
+    if (!loss.isEmpty()) {
+      S copy = journal.rebuild(state);
+      if (!throwsAgain(failed, copy) || !loss.equals(lossOf(copy))) {
+        throw new IllegalStateException(loss);
+      }
+    }
+    return journal.rebuild(state);
+  }
+
+  private String lossOf(S state) {
+    try (var capture = stored.captureWithDigest(state, json -> {})) {
+      capture.writeTo(OutputStream.nullOutputStream());
+      return "";
+    } catch (IOException | RuntimeException e) {
+      return e.toString();
+    }
   }
 
   private boolean throwsAgain(UndoJournal.Call failed, S copy) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.json;
 
+import io.quorate.json.format.Footprint;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -50,7 +51,7 @@ final class UndoJournal<S> {
   /** Bytes that the calls may still cost. */
   private long room;
 
-  /** The room of the last JSON that could be written. */
+  /** The room of the last JSON, which doubles while none can be written. */
   private long fullRoom = MIN_ROOM;
 
   private long begunNanos;
@@ -93,6 +94,7 @@ final class UndoJournal<S> {
     try {
       if (room <= 0) {
         room = fullRoom;
+        fullRoom = Math.min(2 * room, 2L * MAX_STATE_BYTES); // It stays only if the write fails.
         offer(service.state.write(state));
       }
       if (size() > 0) {
@@ -126,9 +128,10 @@ final class UndoJournal<S> {
   }
 
   /** Returns a new state that has had all calls. */
-  S rebuild() throws IOException {
+  S rebuild(S live) throws IOException {
     S copy = service.state.decode(new ByteArrayInputStream(base));
     service.settings.setup.accept(copy);
+    Footprint.requireSameResources(live, copy);
     for (Call call : calls) {
       repeat(call, copy);
     }

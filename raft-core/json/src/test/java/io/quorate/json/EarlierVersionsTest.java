@@ -123,6 +123,20 @@ class EarlierVersionsTest {
     }
   }
 
+  record Delete(String key, @Since(2) String prefix) implements Command {
+    @Override
+    public void validate() {
+      if ((key == null) == (prefix == null)) {
+        throw new IllegalArgumentException("give a key or a prefix");
+      }
+    }
+
+    @Override
+    public void run(Bank bank, CommandContext context) {
+      bank.accounts.remove(key == null ? prefix.trim() : key);
+    }
+  }
+
   record Limit(@Since(2) Integer left, @Since(2) Boolean isHard) implements Command {
     Limit {
       isHard = isHard != null && isHard;
@@ -195,6 +209,7 @@ class EarlierVersionsTest {
     check(
         Bank::new,
         new Count(true),
+        new Delete(null, "a"),
         new Open("ann", List.of("ann")),
         new Pay("ann", Kind.CASH, null),
         new Pay("ann", Kind.WIRE, "DE00"),

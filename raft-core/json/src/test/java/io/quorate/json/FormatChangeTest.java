@@ -212,7 +212,8 @@ class FormatChangeTest {
       """)
   void anUnsafeChangeIsNamed(String from, String to, String message) {
     String next = RELEASED.replace(from.replace(';', '\n'), to.replace(';', '\n'));
-    assertThat(FormatComparison.between(RELEASED, next, /* hasKeys= */ true))
+    assertThat(
+            FormatComparison.between(RELEASED, next, /* hasKeys= */ true, /* hasClients= */ true))
         .anySatisfy(change -> assertThat(change).contains(message));
   }
 
@@ -220,7 +221,7 @@ class FormatChangeTest {
   void aMarkOfAReleasedVersionIsNoNewOne() {
     String second = RELEASED.replace("version: 1", "version: 2");
     assertThat(FormatComparison.between(
-            second, second.replace("DONE", "DONE\n  LATE @Since(2)"), false))
+            second, second.replace("DONE", "DONE\n  LATE @Since(2)"), false, false))
         .singleElement()
         .asString()
         .contains("Mark it with @Since(3) instead of @Since(2)");
@@ -243,5 +244,30 @@ class FormatChangeTest {
     Path file = fileWith(RELEASED.replace(from, to));
     assertThatThrownBy(() -> TypedTests.checkFormat(First.SERVICE, file))
         .hasMessageContainingAll("cannot be read as a stored format", message);
+  }
+
+  @Test
+  void aNewRecordMayHaveTheNameOfACollection() {
+    String next = RELEASED.replace("Submit: Submit", "Submit: Submit\n  List: List @Since(2)");
+    assertThat(FormatComparison.between(RELEASED, next + "\nobject List\n", true, true))
+        .isEmpty();
+  }
+
+  @Test
+  void onlyAFieldWithoutAMarkMayBeBoxed() {
+    String marked = RELEASED.replace("  tries: int\n  phase", "  tries: int @Since(2)\n  phase");
+    assertThat(FormatComparison.between(marked, marked.replace(": int", ": Integer"), true, true))
+        .singleElement()
+        .asString()
+        .contains("Job.tries has changed from int to Integer");
+  }
+
+  @Test
+  void queriesAreNoFormatWithoutRemoteClients() {
+    String next = RELEASED.replace("Find", "Search");
+    assertThat(FormatComparison.between(RELEASED, next, true, /* hasClients= */ false))
+        .isEmpty();
+    assertThat(FormatComparison.between(RELEASED, next, true, /* hasClients= */ true))
+        .isNotEmpty();
   }
 }

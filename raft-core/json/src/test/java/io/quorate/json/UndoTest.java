@@ -7,6 +7,7 @@ import static io.quorate.json.Club.Step.THROW;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.quorate.fixtures.Await;
 import io.quorate.json.Club.Everything;
 import io.quorate.json.Club.Grow;
@@ -16,7 +17,11 @@ import io.quorate.testing.TestCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -198,5 +203,135 @@ class UndoTest {
     var service = Club.SERVICE.withSetup(state -> state.ballast += "x");
     var cluster = TestCluster.start(1, 1, service::newStateMachine, service.commandCodec());
     assertThatThrownBy(cluster::close).hasMessageContaining("the setup of Club changes a stored");
+  }
+
+  static final class Market {
+    final TreeMap<String, TreeSet<Integer>> bids = new TreeMap<>();
+    final List<List<Integer>> lists = new ArrayList<>();
+    transient Executor pool;
+
+    static final AtomicReference<Consumer<Market>> CODE = new AtomicReference<>();
+
+    sealed interface Command extends TypedCommand<Market, Integer> {}
+
+    sealed interface Question extends TypedQuery<Market, String> {}
+
+    record Run(int step) implements Command {
+      @Override
+      public Integer apply(Market market, CommandContext context) {
+        if (step == 0) {
+          CODE.get().accept(market);
+          return 0;
+        } else if (step == 2) {
+          market.lists.add(market.lists.get(0));
+        }
+        throw new IllegalStateException("a bug");
+      }
+    }
+
+    record Show() implements Question {
+      @Override
+      public String answer(Market market) {
+        return market.bids + " " + market.lists;
+      }
+    }
+
+    static BareReplica<Market> after(Consumer<Market> setup, Consumer<Market> code) {
+      CODE.set(code);
+      var replica = new BareReplica<>(
+          TypedService.of(Market::new, Command.class, Question.class).withSetup(setup));
+      assertThat(replica.after(1).apply(new Run(0))).isPresent();
+      return replica;
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void aStateThatACopyWouldChangeStays(int step) {
+    var market = Market.after(state -> {}, state -> {
+      state.lists.add(new ArrayList<>());
+      state.bids.put("tea", new TreeSet<>(Comparator.reverseOrder()));
+      state.bids.get("tea").addAll(List.of(10, 99));
+    });
+    assertThat(market.after(1).apply(new Market.Run(step))).isEmpty();
+    assertThat(market.ask(new Market.Show())).contains("tea=[99, 10]");
+  }
+
+  @Test
+  void anObjectThatHalfACommandHasLeftInTwoPlacesIsUndone() {
+    var market = Market.after(state -> {}, state -> state.lists.add(new ArrayList<>()));
+    assertThat(market.after(1).apply(new Market.Run(2))).isEmpty();
+    assertThat(market.ask(new Market.Show())).isEqualTo("\"{} [[]]\"");
+  }
+
+  @Test
+  void noCopyStartsThreadsOfItsOwn() {
+    List<Runnable> tasks = new ArrayList<>();
+    var market =
+        Market.after(state -> state.pool = tasks::add, state -> state.pool.execute(() -> {}));
+    assertThat(market.after(1).apply(new Market.Run(1))).isEmpty();
+    assertThat(tasks).hasSize(1);
+  }
+
+  @Test
+  void aPoolThatAllCopiesShareHindersNoUndo() {
+    Executor shared = Runnable::run;
+    var market =
+        Market.after(state -> state.pool = shared, state -> state.lists.add(new ArrayList<>()));
+    assertThat(market.after(1).apply(new Market.Run(2))).isEmpty();
+    assertThat(market.ask(new Market.Show())).isEqualTo("\"{} [[]]\"");
+  }
+
+  @Test
+  void exceptionsWhoseTraceTheJvmHasDroppedAreNotOneLine() {
+    var hot = new NullPointerException();
+    hot.setStackTrace(new StackTraceElement[0]);
+    assertThat(TrustedLines.lineOf(Steps.class, new byte[] {1}, hot))
+        .isEqualTo(TrustedLines.lineOf(Steps.class, new byte[] {1}, hot))
+        .isNotEqualTo(TrustedLines.lineOf(Steps.class, new byte[] {2}, hot));
+  }
+
+  static final class Unwritable {
+    static final AtomicInteger WRITES = new AtomicInteger();
+
+    @JsonProperty
+    int getBroken() {
+      if (WRITES.get() >= 0) {
+        WRITES.incrementAndGet();
+        throw new IllegalStateException("not now");
+      }
+      return 0;
+    }
+
+    @JsonProperty
+    void setBroken(int unused) {}
+
+    sealed interface Command extends TypedCommand<Unwritable, Integer> {}
+
+    sealed interface Question extends TypedQuery<Unwritable, Integer> {}
+
+    record Pass() implements Command, Question {
+      @Override
+      public Integer apply(Unwritable state, CommandContext context) {
+        return 0;
+      }
+
+      @Override
+      public Integer answer(Unwritable state) {
+        return 0;
+      }
+    }
+  }
+
+  @Test
+  void anUnwritableStateIsTriedEverMoreRarely() {
+    Unwritable.WRITES.set(-1);
+    var replica = new BareReplica<>(
+        TypedService.of(Unwritable::new, Unwritable.Command.class, Unwritable.Question.class));
+    Unwritable.WRITES.set(0);
+    for (int i = 0; i < 30_000; i++) {
+      replica.after(1).apply(new Unwritable.Pass());
+    }
+    assertThat(Unwritable.WRITES.get()).isBetween(1, 15);
   }
 }

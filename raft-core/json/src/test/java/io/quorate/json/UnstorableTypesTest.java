@@ -11,7 +11,9 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.annotation.ObjectIdGenerators;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.Entry;
 import io.quorate.json.format.CheckedSnapshots;
 import io.quorate.json.format.FormatWalk;
@@ -411,5 +413,49 @@ class UnstorableTypesTest {
     }
     var json = StoredJson.of(Timed.class);
     assertThat(json.measure(value).bytes() / (double) json.write(value).length).isBetween(0.9, 1.1);
+  }
+
+  interface Name {
+    @JsonValue
+    String text();
+
+    @JsonCreator
+    static Name of(String text) {
+      return () -> text;
+    }
+  }
+
+  record Document(JsonNode any, ObjectNode fields, Name name) {}
+
+  @Test
+  void treesAndAbstractTypesWithACreatorCanBeStored() {
+    assertThat(problemsOf(Document.class)).isEmpty();
+  }
+
+  record Failed(List<StackTraceElement> trace) {}
+
+  @Test
+  void aCodecAcceptsAStackTrace() {
+    var codec = JsonCodec.of(Failed.class);
+    StackTraceElement here = new Throwable().getStackTrace()[0];
+    assertThat(codec.decode(codec.encode(new Failed(List.of(here)))).trace())
+        .extracting(StackTraceElement::getMethodName)
+        .containsExactly(here.getMethodName());
+  }
+
+  record Kinds(
+      Collection<String> any,
+      PriorityQueue<String> heap,
+      ArrayDeque<String> queue,
+      @JsonDeserialize(as = TreeMap.class) Map<String, Place> sorted) {}
+
+  @Test
+  void theFormatTellsCollectionsWithOtherDigestsApartAndLooksBehindARefinement() {
+    var json = StoredJson.of(Kinds.class);
+    var walk = new FormatWalk(json, record -> null);
+    walk.describe(json.type(), "it");
+    assertThat(walk.text())
+        .contains(
+            "any: Bag<String>", "heap: Bag<String>", "queue: List<String>", "Map<String, Place>");
   }
 }

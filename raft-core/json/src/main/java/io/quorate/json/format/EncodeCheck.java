@@ -111,7 +111,9 @@ final class EncodeCheck {
   }
 
   private boolean mayLoseContent(Object value, JavaType declared) {
-    return declared.hasRawClass(value.getClass()) && values.isWrittenByGetters(declared);
+    return !(value instanceof StackTraceElement) // It loses only the name of its class loader.
+        && declared.hasRawClass(value.getClass())
+        && values.isWrittenByGetters(declared);
   }
 
   private Suspect suspectOf(Object value, JavaType declared, String place) {

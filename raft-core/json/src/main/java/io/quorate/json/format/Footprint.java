@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.Timer;
+import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +46,21 @@ public final class Footprint {
       walk.enter(walk.open.pop());
     }
     return walk.hash;
+  }
+
+  /**
+   * Fails if a copy of a state has a thread pool or another resource of its own. Nobody closes a
+   * copy, so each failed command would leak one.
+   */
+  public static void requireSameResources(Object state, Object copy) {
+    for (Field field : new Footprint(state.getClass()).fieldsOf(state.getClass())) {
+      Object own = Reflection.read(field, copy);
+      if ((own instanceof Executor || own instanceof Timer || own instanceof AutoCloseable)
+          && own != Reflection.read(field, state)) {
+        throw new IllegalStateException("each copy of the state would have its own "
+            + field.getName() + ". Create it once, and hand it in with withSetup.");
+      }
+    }
   }
 
   private void add(@Nullable Object value) {

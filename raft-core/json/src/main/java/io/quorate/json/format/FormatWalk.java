@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationConfig;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
@@ -16,15 +17,18 @@ import com.fasterxml.jackson.databind.jsontype.NamedType;
 import io.quorate.json.Since;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The text has a block for each class: a line with its kind and its name, and an indented line
  * for each field, permitted class or constant. Teams commit that text, so its syntax is permanent.
- * All classes of collections with the same JSON have the same name in it.
+ * All classes of collections with the same JSON and digest have the same name in it.
  */
 public final class FormatWalk {
   /** The name under which the block of a command or a query has its result. */
@@ -74,13 +78,12 @@ public final class FormatWalk {
   public String describe(JavaType type, String path) {
     Class<?> raw = type.getRawClass();
     BeanDescription bean = config.introspectClassAnnotations(type);
-    if (isCustom(bean.getClassInfo())) {
+    if (isCustom(bean.getClassInfo()) || type.isTypeOrSubTypeOf(JsonNode.class)) {
       return "custom";
     } else if (type.isContainerType() && raw != byte[].class && raw != char[].class) {
       note(rules.ofContainer(type), path);
       String keys = type.isMapLikeType() ? describe(type.getKeyType(), path + "[key]") + ", " : "";
-      return (type.isMapLikeType() ? "Map<" : type.isTypeOrSubTypeOf(Set.class) ? "Set<" : "List<")
-          + keys + describe(type.getContentType(), path + "[*]") + ">";
+      return kindOf(type) + "<" + keys + describe(type.getContentType(), path + "[*]") + ">";
     } else if (JdkValues.isOfJdk(raw)) {
       if (note(rules.ofJdk(type), path) || type.getBindings().isEmpty()) {
         return raw.getSimpleName();
@@ -95,6 +98,16 @@ public final class FormatWalk {
       return define("sealed", type, path, block -> addClasses(bean, path, block));
     }
     return describeClass(type, path);
+  }
+
+  /** A bag is written like a list, but its order is no part of the digest. */
+  private static String kindOf(JavaType container) {
+    if (container.isMapLikeType()) {
+      return "Map";
+    }
+    boolean isBag =
+        container.hasRawClass(Collection.class) || container.isTypeOrSubTypeOf(PriorityQueue.class);
+    return isBag ? "Bag" : container.isTypeOrSubTypeOf(Set.class) ? "Set" : "List";
   }
 
   private String describeClass(JavaType type, String path) {
@@ -165,7 +178,8 @@ public final class FormatWalk {
       AnnotatedMember member = property.getAccessor();
       if (member != null) {
         String place = path + "." + property.getInternalName();
-        boolean isOpaque = isCustom(member) || member.hasAnnotation(JsonTypeInfo.class);
+        boolean isOpaque = (isCustom(member) && !onlyNamesContainer(member))
+            || member.hasAnnotation(JsonTypeInfo.class);
         note(isOpaque ? null : rules.ofProperty(bean, property), place);
         Since since = member.getAnnotation(Since.class);
         String line =
@@ -193,6 +207,21 @@ public final class FormatWalk {
   private static boolean isCustom(Annotated element) {
     return element.hasAnnotation(JsonSerialize.class)
         || element.hasAnnotation(JsonDeserialize.class);
+  }
+
+  /** Returns whether the annotations only choose the class of a collection or a map. */
+  private static boolean onlyNamesContainer(AnnotatedMember member) {
+    JsonDeserialize how = member.getAnnotation(JsonDeserialize.class);
+    return member.getType().isContainerType()
+        && !member.hasAnnotation(JsonSerialize.class)
+        && Stream.of(how.keyAs(), how.contentAs()).allMatch(Void.class::equals)
+        && Stream.of(
+                how.using(),
+                how.keyUsing(),
+                how.contentUsing(),
+                how.converter(),
+                how.contentConverter())
+            .allMatch(each -> each.getSimpleName().equals("None"));
   }
 
   private boolean note(@Nullable String problem, String path) {

@@ -95,11 +95,7 @@ final class TypeRules {
   @Nullable
   String ofClass(BeanDescription bean) {
     JavaType type = bean.getType();
-    if (type.isAbstract()) {
-      return nameOf(type)
-          + " is abstract, so JSON cannot tell its classes apart. Declare it sealed,"
-          + " and its classes as records or final.";
-    } else if (bean.isNonStaticInnerClass()) {
+    if (bean.isNonStaticInnerClass()) {
       return nameOf(type) + " is an inner class. Declare it static, and give it a constructor"
           + " without parameters.";
     }
@@ -111,7 +107,11 @@ final class TypeRules {
     } catch (JsonMappingException e) {
       return e.getOriginalMessage();
     }
-    if (bean.findJsonValueAccessor() != null) {
+    if (type.isAbstract() && !creators.canInstantiate()) {
+      return nameOf(type)
+          + " is abstract, so JSON cannot tell its classes apart. Declare it sealed,"
+          + " and its classes as records or final.";
+    } else if (bean.findJsonValueAccessor() != null) {
       return creators.canInstantiate()
               || creators.canCreateFromBigDecimal()
               || creators.canCreateFromBigInteger()
