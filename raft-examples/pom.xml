@@ -152,7 +152,7 @@
 
   <profiles>
     <profile>
-      <!-- The demo does not build the modules that only tests need, and needs no database. -->
+      <!-- The demo does not build the modules that only tests need, and needs no database or JSON. -->
       <id>test-tools</id>
       <activation>
         <property>
@@ -188,7 +188,6 @@
         <dependency>
           <groupId>io.quorate</groupId>
           <artifactId>raft-json</artifactId>
-          <scope>test</scope>
         </dependency>
       </dependencies>
     </profile>
@@ -207,6 +206,7 @@
             <configuration>
               <excludes>
                 <exclude>io/quorate/examples/database/**</exclude>
+                <exclude>io/quorate/examples/ledger/**</exclude>
               </excludes>
             </configuration>
           </plugin>

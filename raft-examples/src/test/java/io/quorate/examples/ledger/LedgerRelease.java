@@ -32,7 +32,7 @@ record LedgerRelease(Path classes) {
   }
 
   static LedgerRelease patched(Path directory, UnaryOperator<String> change) throws IOException {
-    String source = change.apply(Files.readString(Path.of(LedgerTest.SOURCES, "Ledger.java")));
+    String source = change.apply(Files.readString(Path.of(LedgerTest.EXAMPLE, "Ledger.java")));
     Path file = Files.writeString(directory.resolve("Ledger.java"), source);
     Path classes = directory.resolve("release2");
     String[] arguments = {"-proc:none", "-cp", CLASS_PATH, "-d", classes.toString(), "" + file};

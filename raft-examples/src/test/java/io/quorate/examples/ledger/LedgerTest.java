@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The code of the guide. {@code -Dledger.seeds=100} runs a longer simulation. */
 class LedgerTest {
   static final String GUIDE = "docs/use/typed-commands.md";
+  static final String EXAMPLE = "src/main/java/io/quorate/examples/ledger/";
   static final String SOURCES = "src/test/java/io/quorate/examples/ledger/";
 
   @Test
@@ -112,10 +113,13 @@ class LedgerTest {
   @Test
   void theGuideShowsThisCode() throws IOException {
     StringBuilder code = new StringBuilder();
-    for (String name :
-        List.of("Ledger", "Staff", "LedgerServer", "LedgerTest", "LedgerUpgradeTest")) {
-      code.append(
-          CodeBlocks.codeOf(SOURCES + name + ".java").replaceAll("@Override|@Nullable", ""));
+    for (String name : List.of(
+        EXAMPLE + "Ledger",
+        EXAMPLE + "LedgerServer",
+        SOURCES + "Staff",
+        SOURCES + "LedgerTest",
+        SOURCES + "LedgerUpgradeTest")) {
+      code.append(CodeBlocks.codeOf(name + ".java").replaceAll("@Override|@Nullable", ""));
     }
     assertThat(CodeBlocks.shownBy(GUIDE))
         .filteredOn(block -> !block.contains("@Since")) // LedgerRelease compiles that one.

@@ -52,7 +52,7 @@ class GuideCommandsTest {
 
   /** A command for running servers. Its user waits until they have started and have a leader. */
   private static final String REQUEST =
-      "(.*\\| )?(quorate|call|examples client|java -jar \\S*quorate\\.jar) .*";
+      "(.*\\| )?(quorate|call|ledger|examples client|java -jar \\S*quorate\\.jar) .*";
 
   private final List<RaftNode<Long, Long>> servers = new ArrayList<>();
 

@@ -8,9 +8,16 @@ import java.nio.file.Path;
 
 /** A server of the ledger, whose arguments are its id, the seeds and its directory. */
 final class LedgerServer {
+  static final String USAGE = "usage: LedgerServer ID ID=HOST:PORT[,...] DIRECTORY";
+
   private LedgerServer() {}
 
+  @SuppressWarnings("NullAway") // The seeds contain the id.
   public static void main(String[] args) throws Exception {
+    if (args.length != 3 || !NodeAddress.parseSeeds(args[1]).containsKey(NodeId.of(args[0]))) {
+      System.err.println(USAGE);
+      System.exit(2);
+    }
     var self = NodeId.of(args[0]);
     var seeds = NodeAddress.parseSeeds(args[1]); // n1=alpha:7100,n2=beta:7100,n3=gamma:7100
     var tcp = NettyTransport.builder("ledger", self).listen(seeds.get(self)).build();
