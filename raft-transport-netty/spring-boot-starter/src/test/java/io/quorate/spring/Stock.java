@@ -5,7 +5,7 @@ import io.quorate.Entry;
 import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
-/** The state machine of docs/use/spring-boot.md. */
+/** A bean that extends {@link JsonStateMachine}. */
 @Component
 class Stock extends JsonStateMachine<Stock.State, Stock.Command, Boolean> {
   record State(TreeMap<String, Long> units) {}

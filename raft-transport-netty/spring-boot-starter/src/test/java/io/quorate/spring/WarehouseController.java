@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.spring;
 
-import io.quorate.RaftNode;
+import io.quorate.json.Caller;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -11,19 +11,14 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** The controller of docs/use/spring-boot.md. */
 @RestController
-record StockController(RaftNode<Stock.Command, Boolean> node, Stock stock) {
-  @PostMapping("/deliveries")
-  boolean deliver(@RequestHeader("Idempotency-Key") String key, @RequestBody Stock.Deliver body) {
-    return node.proposeOnce(key, body).join().result();
+record WarehouseController(Caller<Warehouse> warehouse) {
+  @PostMapping("/changes")
+  long change(@RequestHeader("Idempotency-Key") String key, @RequestBody Warehouse.Change change) {
+    return warehouse.callOnce(key, change).join();
   }
 
-  @PostMapping("/sales")
-  boolean sell(@RequestHeader("Idempotency-Key") String key, @RequestBody Stock.Sell body) {
-    return node.proposeOnce(key, body).join().result();
-  }
-
-  @GetMapping("/stock/{item}")
+  @GetMapping("/units/{item}")
   long units(@PathVariable("item") String item) {
-    return node.read(() -> stock.units(item)).join();
+    return warehouse.query(new Warehouse.Units(item)).join();
   }
 }
