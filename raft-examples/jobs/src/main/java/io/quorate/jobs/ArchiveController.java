@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.jobs;
 
-import io.quorate.RaftNode;
 import io.quorate.jobs.Command.Delete;
+import io.quorate.jobs.Question.ListEnded;
+import io.quorate.json.Caller;
 import io.quorate.structures.FencedLock;
 import io.quorate.structures.Structures;
 import java.io.IOException;
@@ -11,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -23,17 +23,12 @@ import tools.jackson.databind.json.JsonMapper;
 class ArchiveController {
   private static final int BATCH = 1000;
 
-  private final RaftNode<Command, Optional<Job>> node;
-  private final Jobs jobs;
+  private final Caller<JobTable> jobs;
   private final FencedLock lock;
   private final Path directory;
 
   ArchiveController(
-      RaftNode<Command, Optional<Job>> node,
-      Jobs jobs,
-      Structures structures,
-      @Value("${jobs.archive}") String directory) {
-    this.node = node;
+      Caller<JobTable> jobs, Structures structures, @Value("${jobs.archive}") String directory) {
     this.jobs = jobs;
     this.lock = structures.lock("archive");
     this.directory = Path.of(directory);
@@ -48,7 +43,7 @@ class ArchiveController {
   int archive() throws IOException {
     long fence = lock.lockAndGetFence();
     try {
-      List<Job> ended = node.read(() -> jobs.ended(BATCH)).join();
+      List<Job> ended = jobs.query(new ListEnded(BATCH)).join();
       Files.write(
           Files.createDirectories(directory).resolve(fence + "-" + UUID.randomUUID() + ".json"),
           JsonMapper.shared().writeValueAsBytes(ended),
@@ -57,8 +52,7 @@ class ArchiveController {
       try (FileChannel names = FileChannel.open(directory)) {
         names.force(true); // The name of the file must be durable before the jobs are deleted.
       }
-      var deletions =
-          ended.stream().map(job -> node.propose(new Delete(job.id()))).toList();
+      var deletions = ended.stream().map(job -> jobs.call(new Delete(job.id()))).toList();
       deletions.forEach(deletion -> deletion.join());
       return ended.size();
     } finally {

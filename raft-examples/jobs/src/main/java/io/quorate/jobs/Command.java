@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.jobs;
 
+import io.quorate.jobs.Job.Status;
+import io.quorate.json.CommandContext;
+import io.quorate.json.TypedCommand;
 import java.time.Duration;
+import java.util.Optional;
 
 /** The changes of the scheduler. Each gives the changed job, or nothing if no job fits. */
-sealed interface Command {
+sealed interface Command extends TypedCommand<JobTable, Optional<Job>> {
   Duration LONGEST = Duration.ofDays(1);
 
   /** Adds a job. Among the ready jobs of a queue, the highest priority runs first. */
@@ -14,6 +18,11 @@ sealed interface Command {
       require(payload != null && payload.length() <= 4096, "the payload is missing or too long");
       require(maxAttempts >= 1 && maxAttempts <= 10, "maxAttempts must be 1 to 10");
     }
+
+    @Override
+    public Optional<Job> apply(JobTable jobs, CommandContext context) {
+      return Optional.of(jobs.put(Job.submitted(context.index(), this)));
+    }
   }
 
   /** Begins an attempt at the next job of a queue. The attempt fails when the lease expires. */
@@ -22,12 +31,25 @@ sealed interface Command {
       require(queue != null && worker != null, "the queue or the worker is missing");
       requireLease(lease);
     }
+
+    @Override
+    public Optional<Job> apply(JobTable jobs, CommandContext context) {
+      return jobs.next(queue)
+          .map(next -> jobs.put(next.claimed(worker, context.time().plus(lease))));
+    }
   }
 
   /** Gives a running attempt a new lease. */
   record Extend(long job, int attempt, Duration lease) implements Command {
     public Extend {
       requireLease(lease);
+    }
+
+    @Override
+    public Optional<Job> apply(JobTable jobs, CommandContext context) {
+      return jobs.find(job)
+          .filter(found -> found.runs(attempt))
+          .map(found -> jobs.put(found.extended(context.time().plus(lease))));
     }
   }
 
@@ -36,13 +58,35 @@ sealed interface Command {
     public Finish {
       require(output != null && output.length() <= 4096, "the output is missing or too long");
     }
+
+    @Override
+    public Optional<Job> apply(JobTable jobs, CommandContext context) {
+      return jobs.find(job)
+          .filter(found -> found.runs(attempt))
+          .map(found -> succeeded
+              ? found.with(Status.SUCCEEDED, output)
+              : found.failed(output, context.time()))
+          .map(jobs::put);
+    }
   }
 
   /** Ends a job that has not ended yet. */
-  record Cancel(long job) implements Command {}
+  record Cancel(long job) implements Command {
+    @Override
+    public Optional<Job> apply(JobTable jobs, CommandContext context) {
+      return jobs.find(job)
+          .filter(found -> !found.hasEnded())
+          .map(found -> jobs.put(found.with(Status.CANCELLED, "")));
+    }
+  }
 
   /** Deletes a job that has ended. */
-  record Delete(long job) implements Command {}
+  record Delete(long job) implements Command {
+    @Override
+    public Optional<Job> apply(JobTable jobs, CommandContext context) {
+      return jobs.find(job).filter(Job::hasEnded).map(jobs::remove);
+    }
+  }
 
   private static void requireLease(Duration lease) {
     require(

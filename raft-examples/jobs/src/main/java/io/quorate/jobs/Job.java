@@ -7,7 +7,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A job. It is immutable, so that other threads can use it.
+ * A job. It is immutable, so that only the {@link JobTable} has to keep its indexes right.
  *
  * @param attempt number of the attempts that have begun
  * @param due end of the lease of a running job, or of the backoff of a delayed one
@@ -39,7 +39,9 @@ record Job(
     return status == Status.SUCCEEDED || status == Status.FAILED || status == Status.CANCELLED;
   }
 
-  /** Returns whether this attempt still runs, so that a worker whose lease is over is refused. */
+  /**
+   * Returns whether this attempt still runs, so that a worker whose lease is over changes nothing.
+   */
   boolean runs(int number) {
     return status == Status.RUNNING && attempt == number;
   }

@@ -7,10 +7,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The jobs, with an index of the ready ones and an index of the deadlines. Snapshots store its
- * fields as JSON, so their names are a stored format.
+ * The replicated state: the jobs, with an index of the ready ones and an index of the deadlines.
+ * Snapshots store its fields as JSON, so their names are a stored format.
  */
 final class JobTable {
   private TreeMap<Long, Job> jobs = new TreeMap<>();
@@ -50,8 +52,8 @@ final class JobTable {
     return Optional.ofNullable(jobs.get(id));
   }
 
-  List<Job> after(long id, int limit) {
-    return jobs.tailMap(id, false).values().stream().limit(limit).toList();
+  Stream<Job> after(long id) {
+    return jobs.tailMap(id, false).values().stream();
   }
 
   /** Returns the ready job of a queue that runs next. */
@@ -61,11 +63,21 @@ final class JobTable {
         .map(place -> jobs.get(place.job()));
   }
 
-  Optional<Job> firstDue() {
-    return deadlines.stream().findFirst().map(place -> jobs.get(place.job()));
+  @Nullable
+  Instant nextDeadline() {
+    return deadlines.stream()
+        .findFirst()
+        .map(place -> jobs.get(place.job()))
+        .map(Job::due)
+        .orElse(null);
   }
 
-  List<Job> dueAt(Instant now) {
+  /** Ends the leases and the waits that are over. */
+  void expire(Instant now) {
+    dueAt(now).forEach(job -> put(job.expired(now)));
+  }
+
+  private List<Job> dueAt(Instant now) {
     Place end = new Place("", now.toEpochMilli(), Long.MAX_VALUE);
     return deadlines.headSet(end).stream().map(place -> jobs.get(place.job())).toList();
   }

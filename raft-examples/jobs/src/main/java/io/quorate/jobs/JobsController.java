@@ -1,15 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.jobs;
 
-import io.quorate.RaftNode;
 import io.quorate.jobs.Command.Cancel;
 import io.quorate.jobs.Command.Claim;
 import io.quorate.jobs.Command.Extend;
 import io.quorate.jobs.Command.Finish;
 import io.quorate.jobs.Command.Submit;
+import io.quorate.jobs.Question.Find;
+import io.quorate.jobs.Question.FindEnded;
+import io.quorate.jobs.Question.ListAfter;
+import io.quorate.json.Caller;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -26,11 +28,9 @@ class JobsController {
   private static final int PAGE = 1000;
   private static final Duration WAIT = Duration.ofSeconds(20);
 
-  private final RaftNode<Command, Optional<Job>> node;
-  private final Jobs jobs;
+  private final Caller<JobTable> jobs;
 
-  JobsController(RaftNode<Command, Optional<Job>> node, Jobs jobs) {
-    this.node = node;
+  JobsController(Caller<JobTable> jobs) {
     this.jobs = jobs;
   }
 
@@ -65,19 +65,18 @@ class JobsController {
 
   @GetMapping("/jobs")
   List<Job> list(@RequestParam(defaultValue = "0") long after) {
-    return node.read(() -> jobs.after(after, PAGE)).join();
+    return jobs.query(new ListAfter(after, PAGE)).join();
   }
 
   @GetMapping("/jobs/{id}")
   ResponseEntity<Job> get(@PathVariable long id) {
-    return ResponseEntity.of(node.read(() -> jobs.find(id)).join());
+    return ResponseEntity.of(jobs.query(new Find(id)).join());
   }
 
   /** Answers as soon as the job has ended, or with 404 after 20 seconds. No thread waits. */
   @GetMapping("/jobs/{id}/end")
   CompletableFuture<ResponseEntity<Job>> awaitEnd(@PathVariable long id) {
-    return node.readWhen(() -> jobs.find(id).filter(Job::hasEnded), WAIT)
-        .thenApply(ResponseEntity::of);
+    return jobs.watchUntilPresent(new FindEnded(id), WAIT).thenApply(ResponseEntity::of);
   }
 
   private ResponseEntity<Job> changeOnce(String header, Command command) {
@@ -87,10 +86,10 @@ class JobsController {
     if (key.isEmpty() || key.length() > 1024) {
       return ResponseEntity.badRequest().build();
     }
-    return ResponseEntity.of(node.proposeOnce(key, command).join().result());
+    return ResponseEntity.of(jobs.callOnce(key, command).join());
   }
 
   private ResponseEntity<Job> change(Command command) {
-    return ResponseEntity.of(node.propose(command).join().result());
+    return ResponseEntity.of(jobs.call(command).join());
   }
 }

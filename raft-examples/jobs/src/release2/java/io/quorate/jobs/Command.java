@@ -1,25 +1,29 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.jobs;
 
-import io.quorate.spring.OmitIfUnused;
+import io.quorate.jobs.Job.Status;
+import io.quorate.json.CommandContext;
+import io.quorate.json.Since;
+import io.quorate.json.TypedCommand;
 import java.time.Duration;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The changes of the scheduler. Each gives the changed job, or nothing if no job fits. */
-sealed interface Command {
+sealed interface Command extends TypedCommand<JobTable, Optional<Job>> {
   Duration LONGEST = Duration.ofDays(1);
 
   /**
    * Adds a job. Among the ready jobs of a queue, the highest priority runs first.
    *
-   * @param delay time until the job is ready, or null; new in version 2
+   * @param delay time until the job is ready, or null
    */
   record Submit(
       String queue,
       String payload,
       int priority,
       int maxAttempts,
-      @OmitIfUnused @Nullable Duration delay)
+      @Since(2) @Nullable Duration delay)
       implements Command {
     public Submit {
       require(queue != null && queue.matches("[a-z0-9-]{1,64}"), "the queue needs a short name");
@@ -27,6 +31,11 @@ sealed interface Command {
       require(maxAttempts >= 1 && maxAttempts <= 10, "maxAttempts must be 1 to 10");
       require(
           delay == null || isInRange(delay), "the delay must be between a millisecond and a day");
+    }
+
+    @Override
+    public Optional<Job> apply(JobTable jobs, CommandContext context) {
+      return Optional.of(jobs.put(Job.submitted(context.index(), this, context.time())));
     }
   }
 
@@ -36,12 +45,25 @@ sealed interface Command {
       require(queue != null && worker != null, "the queue or the worker is missing");
       requireLease(lease);
     }
+
+    @Override
+    public Optional<Job> apply(JobTable jobs, CommandContext context) {
+      return jobs.next(queue)
+          .map(next -> jobs.put(next.claimed(worker, context.time().plus(lease))));
+    }
   }
 
   /** Gives a running attempt a new lease. */
   record Extend(long job, int attempt, Duration lease) implements Command {
     public Extend {
       requireLease(lease);
+    }
+
+    @Override
+    public Optional<Job> apply(JobTable jobs, CommandContext context) {
+      return jobs.find(job)
+          .filter(found -> found.runs(attempt))
+          .map(found -> jobs.put(found.extended(context.time().plus(lease))));
     }
   }
 
@@ -50,16 +72,46 @@ sealed interface Command {
     public Finish {
       require(output != null && output.length() <= 4096, "the output is missing or too long");
     }
+
+    @Override
+    public Optional<Job> apply(JobTable jobs, CommandContext context) {
+      return jobs.find(job)
+          .filter(found -> found.runs(attempt))
+          .map(found -> succeeded
+              ? found.with(Status.SUCCEEDED, output)
+              : found.failed(output, context.time()))
+          .map(jobs::put);
+    }
   }
 
   /** Ends a job that has not ended yet. */
-  record Cancel(long job) implements Command {}
+  record Cancel(long job) implements Command {
+    @Override
+    public Optional<Job> apply(JobTable jobs, CommandContext context) {
+      return jobs.find(job)
+          .filter(found -> !found.hasEnded())
+          .map(found -> jobs.put(found.with(Status.CANCELLED, "")));
+    }
+  }
 
   /** Deletes a job that has ended. */
-  record Delete(long job) implements Command {}
+  record Delete(long job) implements Command {
+    @Override
+    public Optional<Job> apply(JobTable jobs, CommandContext context) {
+      return jobs.find(job).filter(Job::hasEnded).map(jobs::remove);
+    }
+  }
 
-  /** Gives a job that has failed one more attempt. It is new in version 2. */
-  record Retry(long job) implements Command {}
+  /** Gives a job that has failed one more attempt. */
+  @Since(2)
+  record Retry(long job) implements Command {
+    @Override
+    public Optional<Job> apply(JobTable jobs, CommandContext context) {
+      return jobs.find(job)
+          .filter(found -> found.status() == Status.FAILED)
+          .map(found -> jobs.put(found.retried()));
+    }
+  }
 
   private static void requireLease(Duration lease) {
     require(lease != null && isInRange(lease), "the lease must be between a millisecond and a day");

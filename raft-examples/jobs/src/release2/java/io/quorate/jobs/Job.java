@@ -2,18 +2,18 @@
 package io.quorate.jobs;
 
 import io.quorate.jobs.Command.Submit;
-import io.quorate.spring.OmitIfUnused;
+import io.quorate.json.Since;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A job. It is immutable, so that other threads can use it.
+ * A job. It is immutable, so that only the {@link JobTable} has to keep its indexes right.
  *
  * @param attempt number of the attempts that have begun
  * @param due end of the lease of a running job, or of the wait of a delayed or scheduled one
  * @param note the worker of a running job, and otherwise the output of the last attempt
- * @param retries number of the attempts that {@code Retry} has added; new in version 2
+ * @param retries number of the attempts that {@code Retry} has added
  */
 record Job(
     long id,
@@ -22,7 +22,7 @@ record Job(
     int attempt,
     @Nullable Instant due,
     String note,
-    @OmitIfUnused int retries) {
+    @Since(2) int retries) {
   private static final Duration FIRST_BACKOFF = Duration.ofSeconds(1);
 
   enum Status {
@@ -32,7 +32,8 @@ record Job(
     SUCCEEDED,
     FAILED,
     CANCELLED,
-    /** Waits for the delay of its command. It is new in version 2. */
+    /** Waits for the delay of its command. */
+    @Since(2)
     SCHEDULED
   }
 
@@ -47,7 +48,9 @@ record Job(
     return status == Status.SUCCEEDED || status == Status.FAILED || status == Status.CANCELLED;
   }
 
-  /** Returns whether this attempt still runs, so that a worker whose lease is over is refused. */
+  /**
+   * Returns whether this attempt still runs, so that a worker whose lease is over changes nothing.
+   */
   boolean runs(int number) {
     return status == Status.RUNNING && attempt == number;
   }

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.jobs;
 
-import io.quorate.RaftNode;
 import io.quorate.jobs.Command.Retry;
-import java.util.Optional;
+import io.quorate.json.Caller;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -12,14 +11,14 @@ import org.springframework.web.bind.annotation.RestController;
 /** The new route of the second release. It fails until the version has risen. */
 @RestController
 class RetryController {
-  private final RaftNode<Command, Optional<Job>> node;
+  private final Caller<JobTable> jobs;
 
-  RetryController(RaftNode<Command, Optional<Job>> node) {
-    this.node = node;
+  RetryController(Caller<JobTable> jobs) {
+    this.jobs = jobs;
   }
 
   @PostMapping("/retry")
   ResponseEntity<Job> retry(@RequestBody Retry retry) {
-    return ResponseEntity.of(node.propose(retry).join().result());
+    return ResponseEntity.of(jobs.call(retry).join());
   }
 }

@@ -3,22 +3,19 @@ package io.quorate.jobs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.Codec;
-import io.quorate.RaftNode;
 import io.quorate.fixtures.Await;
 import io.quorate.fixtures.Steady;
 import io.quorate.jobs.Command.Claim;
 import io.quorate.jobs.Command.Submit;
 import io.quorate.jobs.Job.Status;
+import io.quorate.jobs.Question.Find;
+import io.quorate.json.Caller;
 import io.quorate.memory.MemoryNetwork;
-import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
 import io.quorate.rehearsal.Rehearsal;
 import io.quorate.rehearsal.RehearsalProblem;
 import io.quorate.rehearsal.RehearsalReport;
 import io.quorate.rehearsal.Release;
-import io.quorate.spring.JsonCodec;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -27,7 +24,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
@@ -35,9 +31,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Rehearses the jar of the second release with one mistake, without names and without samples. */
+/**
+ * Rehearses the second release of a {@code JsonStateMachine} with one mistake, without names and
+ * without samples. The resources in {@code plain} have the scheduler in that form.
+ */
 @Tag("slow")
 class EarlyChangesTest {
+  private static final Path PLAIN = Path.of("src/test/resources/plain");
+
   @TempDir
   static Path data;
 
@@ -48,53 +49,80 @@ class EarlyChangesTest {
   @BeforeAll
   static void writeData() throws IOException {
     NodeId self = new NodeId("n1");
-    Jobs jobs = new Jobs();
-    try (var node = RaftNode.builder(jobs, JsonCodec.of(Command.class))
+    var machine = Jobs.SERVICE.withIdempotencyKeys(Duration.ofHours(1)).newStateMachine();
+    try (var node = machine
+        .nodeBuilder()
         .transport(new MemoryNetwork().transport(self))
         .dataDirectory(data)
         .config(Steady.ALONE)
-        .keys(Codec.of(result -> Bytes.EMPTY, bytes -> Optional.empty()), Duration.ofHours(1))
         .bootstrap(List.of(self))
         .start()) {
       node.campaign();
-      long id = node.proposeOnce("a", new Submit("mail", "hello", 0, 2)).join().index();
-      node.propose(new Claim("mail", "worker", Duration.ofMillis(1))).join();
+      Caller<JobTable> jobs = machine.caller(node);
+      long id = jobs.callOnce("a", new Submit("mail", "hello", 0, 2))
+          .join()
+          .orElseThrow()
+          .id();
+      jobs.call(new Claim("mail", "worker", Duration.ofMillis(1))).join();
       Await.until(
-          node, () -> node.read(() -> jobs.find(id).orElseThrow().status()).join() == Status.READY);
+          node, () -> jobs.query(new Find(id)).join().orElseThrow().status() == Status.READY);
     }
   }
 
-  private static Release release(Path jar) {
-    return Release.of(jar).jvmOptions("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
-  }
-
   private RehearsalProblem rehearse(String file, String right, String wrong) throws IOException {
-    RehearsalReport report = Rehearsal.of(data)
-        .run(release(Path.of("target/jobs.jar")), release(jarWith(file, right, wrong)));
+    Path second = sources("release1", "release2");
+    String source = Files.readString(second.resolve(file));
+    assertThat(source).contains(right);
+    Files.writeString(second.resolve(file), source.replace(right, wrong));
+
+    RehearsalReport report = Rehearsal.of(data).run(release(sources("release1")), release(second));
     assertThat(report.problems()).as("%s", report).hasSize(1);
     return report.problems().get(0);
   }
 
-  private Path jarWith(String file, String right, String wrong) throws IOException {
-    String source = Files.readString(Path.of("src/release2/java/io/quorate/jobs", file));
-    assertThat(source).contains(right);
-    Path changed = Files.writeString(build.resolve(file), source.replace(right, wrong));
-    String classPath =
-        "target/release2-classes" + File.pathSeparator + System.getProperty("java.class.path");
-    String[] arguments = {
-      "-proc:none", "-parameters", "-cp", classPath, "-d", build.toString(), changed.toString()
-    };
-    assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments))
-        .isZero();
-    Path jar = Files.copy(Path.of("target/jobs-2.jar"), build.resolve("jobs-2.jar"));
-    try (FileSystem zip = FileSystems.newFileSystem(jar);
-        Stream<Path> classes = Files.list(build.resolve("io/quorate/jobs"))) {
-      for (Path each : classes.toList()) {
-        Path entry = zip.getPath("BOOT-INF/classes/io/quorate/jobs/" + each.getFileName());
-        Files.copy(each, entry, StandardCopyOption.REPLACE_EXISTING);
+  /** Returns a directory with the files of these releases, of which the last one wins. */
+  private Path sources(String... releases) throws IOException {
+    Path sources = Files.createTempDirectory(build, "sources");
+    for (String release : releases) {
+      for (Path file : list(PLAIN.resolve(release))) {
+        Files.copy(file, sources.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
       }
     }
-    return jar;
+    return sources;
+  }
+
+  /** Returns the scheduler's jar with these sources in place of all but its main class. */
+  private static Release release(Path sources) throws IOException {
+    Stream<String> options = Stream.of(
+        "-proc:none",
+        "-parameters",
+        "-cp",
+        System.getProperty("java.class.path"),
+        "-d",
+        sources.toString());
+    String[] arguments =
+        Stream.concat(options, list(sources).stream().map(Path::toString)).toArray(String[]::new);
+    assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments))
+        .isZero();
+    Path jar = Files.copy(Path.of("target/jobs.jar"), sources.resolve("jobs.jar"));
+    try (FileSystem zip = FileSystems.newFileSystem(jar)) {
+      Path classes = zip.getPath("BOOT-INF/classes/io/quorate/jobs");
+      for (Path each : list(classes)) {
+        if (!each.endsWith("JobsApplication.class")) {
+          Files.delete(each);
+        }
+      }
+      for (Path each : list(sources.resolve("io/quorate/jobs"))) {
+        Files.copy(each, classes.resolve(each.getFileName().toString()));
+      }
+    }
+    return Release.of(jar).jvmOptions("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
+  }
+
+  private static List<Path> list(Path directory) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files.toList();
+    }
   }
 
   @Test

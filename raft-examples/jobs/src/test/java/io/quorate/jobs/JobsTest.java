@@ -10,8 +10,12 @@ import io.quorate.jobs.Command.Extend;
 import io.quorate.jobs.Command.Finish;
 import io.quorate.jobs.Command.Submit;
 import io.quorate.jobs.Job.Status;
+import io.quorate.jobs.Question.Find;
+import io.quorate.json.TypedCommand;
+import io.quorate.json.TypedStateMachine;
+import io.quorate.json.TypedTests;
+import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
-import io.quorate.spring.JsonCodec;
 import io.quorate.testing.TestCluster;
 import java.time.Duration;
 import java.util.Optional;
@@ -22,8 +26,8 @@ import org.junit.jupiter.api.Test;
 class JobsTest {
   private static final Duration LEASE = Duration.ofMinutes(1);
 
-  private final TestCluster<Command, Optional<Job>, Jobs> cluster =
-      TestCluster.start(3, 42, Jobs::new, JsonCodec.of(Command.class));
+  private final TestCluster<TypedCommand<JobTable, ?>, Bytes, TypedStateMachine<JobTable>> cluster =
+      TypedTests.start(3, 42, Jobs.SERVICE);
 
   @AfterEach
   void close() {
@@ -31,7 +35,7 @@ class JobsTest {
   }
 
   private Optional<Job> run(Command command) {
-    return cluster.propose(command).result();
+    return TypedTests.caller(cluster).call(command).join();
   }
 
   private long submit(String queue, int priority) {
@@ -43,7 +47,7 @@ class JobsTest {
   }
 
   private Status status(long id) {
-    return cluster.read(jobs -> jobs.find(id)).orElseThrow().status();
+    return TypedTests.caller(cluster).query(new Find(id)).join().orElseThrow().status();
   }
 
   @Test
@@ -59,6 +63,7 @@ class JobsTest {
     assertThat(claim()).contains(first);
     assertThat(claim()).contains(second);
     assertThat(claim()).isEmpty();
+    assertThat(cluster.checkStateMachine()).isEmpty();
   }
 
   @Test

@@ -81,7 +81,7 @@ class SecondReleaseTest {
   void theManualShowsCodeOfTheSecondRelease() throws IOException {
     Path sources = Path.of("src/release2/java/io/quorate/jobs");
     String code = Files.readString(sources.resolve("Command.java"))
-        + Files.readString(sources.resolve("Jobs.java"));
+        + Files.readString(Path.of("src/test/resources/plain/release2/Jobs.java"));
 
     assertThat(Manual.blocks("java"))
         .isNotEmpty()

@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.jobs;
+
+import io.quorate.jobs.Command.Submit;
+import io.quorate.spring.OmitIfUnused;
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A job. It is immutable, so that other threads can use it.
+ *
+ * @param attempt number of the attempts that have begun
+ * @param due end of the lease of a running job, or of the wait of a delayed or scheduled one
+ * @param note the worker of a running job, and otherwise the output of the last attempt
+ * @param retries number of the attempts that {@code Retry} has added; new in version 2
+ */
+record Job(
+    long id,
+    Submit spec,
+    Status status,
+    int attempt,
+    @Nullable Instant due,
+    String note,
+    @OmitIfUnused int retries) {
+  private static final Duration FIRST_BACKOFF = Duration.ofSeconds(1);
+
+  enum Status {
+    READY,
+    RUNNING,
+    DELAYED,
+    SUCCEEDED,
+    FAILED,
+    CANCELLED,
+    /** Waits for the delay of its command. It is new in version 2. */
+    SCHEDULED
+  }
+
+  static Job submitted(long id, Submit spec, Instant now) {
+    Duration delay = spec.delay();
+    return delay == null
+        ? new Job(id, spec, Status.READY, 0, null, "", 0)
+        : new Job(id, spec, Status.SCHEDULED, 0, now.plus(delay), "", 0);
+  }
+
+  boolean hasEnded() {
+    return status == Status.SUCCEEDED || status == Status.FAILED || status == Status.CANCELLED;
+  }
+
+  /** Returns whether this attempt still runs, so that a worker whose lease is over is refused. */
+  boolean runs(int number) {
+    return status == Status.RUNNING && attempt == number;
+  }
+
+  Job claimed(String worker, Instant until) {
+    return new Job(id, spec, Status.RUNNING, attempt + 1, until, worker, retries);
+  }
+
+  Job extended(Instant until) {
+    return new Job(id, spec, status, attempt, until, note, retries);
+  }
+
+  /** Returns the job after a failed attempt. The backoff doubles with each one. */
+  Job failed(String output, Instant now) {
+    if (attempt == spec.maxAttempts() + retries) {
+      return with(Status.FAILED, output);
+    }
+    Instant retry = now.plus(FIRST_BACKOFF.multipliedBy(1L << (attempt - 1)));
+    return new Job(id, spec, Status.DELAYED, attempt, retry, output, retries);
+  }
+
+  /** Returns the job at the end of its lease, its backoff or its delay. */
+  Job expired(Instant now) {
+    return status == Status.RUNNING
+        ? failed("the lease of " + note + " has expired", now)
+        : with(Status.READY, note);
+  }
+
+  Job retried() {
+    return new Job(id, spec, Status.READY, attempt, null, note, retries + 1);
+  }
+
+  Job with(Status next, String output) {
+    return new Job(id, spec, next, attempt, null, output, retries);
+  }
+}
