@@ -3,7 +3,12 @@
  * The API for applications: replicate a state machine over several servers with the Raft consensus
  * algorithm.
  *
- * <p>Write the state as an ordinary class. Every server applies the same commands to its replica,
+ * <p>Most services begin with <i>typed commands</i>: the state is a plain class, the commands and
+ * queries are records, and {@code io.quorate.json.TypedService} in the artifact {@code raft-json}
+ * supplies the codecs and the snapshots. Guide: {@code docs/tutorial.md}.
+ *
+ * <p>This package is their foundation. To use it directly, implement a
+ * {@link io.quorate.StateMachine}. Every server applies the same commands to its replica,
  * in the same order:
  *
  * <pre>{@code
@@ -43,7 +48,7 @@
  * <p>As long as a quorum, which is a majority of the voters, is running, the state is available and
  * no acknowledged command is lost.
  *
- * <p>Guide: {@code docs/tutorial.md}.
+ * <p>Guide: {@code docs/quick-start.md}.
  *
  * <h2>Where to read on</h2>
  *

@@ -26,6 +26,7 @@ final class InstalledBuild implements AutoCloseable {
   private static final Path REPOSITORY = Path.of(System.getProperty("maven.repository"));
   private static final Map<String, String> JARS = Map.of(
       "raft-core", "raft-core",
+      "raft-json", "raft-core/json",
       "raft-testing", "raft-core/testing",
       "raft-netty-jars", "raft-transport-netty/libraries/jars",
       "raft-netty-libraries", "raft-transport-netty/libraries",

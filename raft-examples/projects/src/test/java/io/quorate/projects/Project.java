@@ -36,6 +36,10 @@ final class Project {
     String manual = Files.readString(ROOT.resolve("docs/tutorial.md"));
     pom =
         manual.substring(manual.indexOf("<project "), manual.indexOf("</project>")) + "</project>";
+    // The quick start needs no JSON, so it must run without that artifact.
+    pom = pom.replaceFirst("<dependency>\\s*.*>raft-json<.*\\s*</dependency>", "");
+    pom = replace(pom, "<artifactId>shop<", "<artifactId>counter<");
+    assertThat(pom).doesNotContain("raft-json");
     sources = Files.createDirectories(directory.resolve("src/main/java/com/example"));
     Files.writeString(sources.resolve("Counter.java"), quickStart("Counter.java"));
     String server = quickStart("CounterServer.java");

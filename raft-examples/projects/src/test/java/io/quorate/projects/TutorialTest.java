@@ -21,15 +21,16 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Follows the tutorial in an empty folder: saves its files, runs its commands in one shell, and
+ * Follows the tutorial in an empty folder: writes its files, runs its commands in one shell, and
  * compares their output with the page. Only the ports, the version of Quorate, the details of a
  * status and the names of the leaders differ.
  */
 @Tag("slow")
 @DisabledOnOs(OS.WINDOWS)
 class TutorialTest {
-  private static final Pattern BLOCK =
-      Pattern.compile("(?ms)^(?:Save this file as `([^`]+)`:\n)?```(\\w+)\n(.*?)^```");
+  private static final Pattern BLOCK = Pattern.compile(
+      "(?ms)^(?:(?:Save this file as|Add these lines to) `([^`]+)`(?:, below `([^`]+)`)?:\n)?"
+          + "```(\\w+)\n(.*?)^```");
 
   private static final Pattern STATUS = Pattern.compile(
       "SERVER +ROLE +TERM +LAST +APPLIED +LAG\n(n\\d .*\n){3}Identity .*\n([^-].*\n)+");
@@ -49,13 +50,14 @@ class TutorialTest {
       BLOCK
           .matcher(page)
           .results()
-          .forEach(block -> add(block.group(1), block.group(2), shell.withPorts(block.group(3))));
+          .forEach(block ->
+              add(block.group(1), block.group(2), block.group(3), shell.withPorts(block.group(4))));
 
       String output = run(shell, build, work);
 
       assertThat(anyLeader(output))
           .as("the output in %s%n%s", work, Files.readString(work.resolve("errors")))
-          .contains("after: ")
+          .contains("The commands have version 2.")
           .isEqualTo(anyLeader(expected.toString()));
     }
   }
@@ -70,8 +72,11 @@ class TutorialTest {
             "' '", "mvn() { '", "' \"$@\" | tr -d '\\033' | sed 's/\\[0m//g'; }\n")));
   }
 
-  private void add(String file, String language, String text) {
-    if (file != null) {
+  private void add(String file, String below, String language, String text) {
+    if (below != null) {
+      script.append("cat > lines <<'END_OF_FILE'\n%sEND_OF_FILE\n".formatted(text));
+      script.append("sed '/%s/r lines' %2$s > edited && mv edited %2$s\n".formatted(below, file));
+    } else if (file != null) {
       script.append("cat > %s <<'END_OF_FILE'\n%sEND_OF_FILE\n".formatted(file, text));
     } else if (language.equals("sh")) {
       script.append("echo ").append(NEXT_COMMANDS).append('\n').append(text);
@@ -86,7 +91,7 @@ class TutorialTest {
       throws IOException, InterruptedException {
     ProcessBuilder command = shell
         .running(script.toString())
-        .directory(Files.createDirectory(work.resolve("counter")).toFile())
+        .directory(Files.createDirectory(work.resolve("shop")).toFile())
         .redirectError(work.resolve("errors").toFile());
     build.prepareForMaven(command.environment());
     try (ChildProcess bash = ChildProcess.start(command, work.resolve("output"))) {
