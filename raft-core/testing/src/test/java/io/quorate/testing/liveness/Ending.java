@@ -28,6 +28,7 @@ final class Ending {
   private final List<Node> running;
   private String command = "";
   private Node proposer;
+  private boolean hasAskedAgain;
 
   Ending(Play play, List<String> down) {
     this.play = play;
@@ -44,13 +45,14 @@ final class Ending {
       if (excuse.isPresent()) {
         return new Verdict.Excused(excuse.get());
       } else if (isCommitted() && leftBehind().isEmpty()) {
-        return new Verdict.Served(millis);
+        return new Verdict.Served(millis, hasAskedAgain);
       } else if (millis >= LIMIT_MILLIS + (hadSlowDisk ? SLOW_VOTES_MILLIS : 0)) {
         throw failure();
       }
       play.step(Play.NOTICE);
       Node leader = play.cluster().leader();
       if (leader != null && needsCommand(leader, millis)) {
+        hasAskedAgain |= isCommitted();
         proposer = leader;
         command = "last" + millis;
         play.step("propose " + leader + " \"" + command + "\"");
@@ -58,8 +60,11 @@ final class Ending {
       if (leader == null && millis == 3_000 && play.hasRun(WIPE)) {
         // The manual says that an idle group may need a request to notice that its leader is wiped.
         running.stream()
-            .filter(node -> node.leader() != null)
-            .forEach(node -> play.step("read " + node + " wake-" + node));
+            .filter(node -> node.leader() != null && node.setup().config().quiescence)
+            .forEach(node -> {
+              hasAskedAgain = true;
+              play.step("read " + node + " wake-" + node);
+            });
       }
       play.step("run " + STEP_MILLIS + "ms");
     }

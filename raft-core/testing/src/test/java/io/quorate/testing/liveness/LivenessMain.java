@@ -25,6 +25,8 @@ public final class LivenessMain {
   /** Numbers of the histories that were served, by the election timeouts that they needed. */
   final Map<Long, Long> served = new TreeMap<>();
 
+  private long askedAgain;
+
   private LivenessMain() {}
 
   public static void main(String[] arguments) throws IOException {
@@ -51,6 +53,7 @@ public final class LivenessMain {
     Verdict verdict = drawn.play();
     if (verdict instanceof Verdict.Served success) {
       served.merge((success.millis() + 999) / 1000, 1L, Long::sum);
+      askedAgain += success.hasAskedAgain() ? 1 : 0;
     } else if (verdict instanceof Verdict.Excused excuse) {
       excused.merge(excuse.excuse(), 1L, Long::sum);
     } else if (verdict instanceof Verdict.Failed failure) {
@@ -72,6 +75,7 @@ public final class LivenessMain {
     long excuses = excused.values().stream().mapToLong(Long::longValue).sum();
     int failures = failed.values().stream().mapToInt(List::size).sum();
     System.out.println(histories + " histories, " + (histories - excuses) + " owed a leader, "
-        + failures + " failed; excused: " + excused + "; served within timeouts: " + served);
+        + failures + " failed; excused: " + excused + "; asked again: " + askedAgain
+        + "; served within timeouts: " + served);
   }
 }

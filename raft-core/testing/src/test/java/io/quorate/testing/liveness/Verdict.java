@@ -5,8 +5,12 @@ import java.util.List;
 
 /** The result of a history. */
 sealed interface Verdict {
-  /** The running members have applied a new command, so many milliseconds after the repairs. */
-  record Served(long millis) implements Verdict {}
+  /**
+   * The running members have applied a new command, so many milliseconds after the repairs.
+   *
+   * @param hasAskedAgain whether a quiescent group got the further request that the manual demands
+   */
+  record Served(long millis, boolean hasAskedAgain) implements Verdict {}
 
   /** The manual promises no service. */
   record Excused(Excuse excuse) implements Verdict {}
