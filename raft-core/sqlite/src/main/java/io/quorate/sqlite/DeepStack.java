@@ -4,6 +4,7 @@ package io.quorate.sqlite;
 import static java.util.Objects.requireNonNull;
 
 import io.quorate.concurrent.Waits;
+import io.quorate.runtime.worker.StackSize;
 import io.quorate.runtime.worker.WorkerThread;
 import io.quorate.sqlite.GuardedConnection.Call;
 import io.quorate.sqlite.SchemaNesting.Reach;
@@ -33,9 +34,6 @@ final class DeepStack implements AutoCloseable {
 
   /** The levels that fit into the stack of a state machine, beside a chain of triggers. */
   private static final long LEVELS_OF_LARGE_STACK = 4000;
-
-  /** The levels whose bytes hold the deepest expression that SQLite accepts. */
-  private static final long LEVELS_OF_FLAT_STATEMENT = 400;
 
   /** Room for the recursions that SQLite limits itself: patterns, triggers and JSON. */
   private static final long BASE_BYTES = 8 << 20;
@@ -104,8 +102,8 @@ final class DeepStack implements AutoCloseable {
       stored.note(sql);
     }
     Reach reach = SchemaNesting.isSelfContained(sql) ? Reach.of(sql) : schema().of(sql);
-    long surplus = sql.levels() - LEVELS_OF_FLAT_STATEMENT;
-    return run(reach, isUnwrapped && surplus > 0 && Nesting.isFlat(sql) ? surplus : 0, call);
+    boolean mayStay = isUnwrapped && (WorkerThread.hasLargeStack() || !StackSize.IS_SMALL);
+    return run(reach, mayStay && reach.levels() > USUAL_LEVELS ? Nesting.surplus(sql) : 0, call);
   }
 
   /** Runs a call that computes the next row of a statement. */

@@ -21,6 +21,12 @@ import java.util.stream.IntStream;
 final class Nesting {
   private static final int LEVELS_OF_ROW = 3;
   private static final int LEVELS_OF_SELECT = 4;
+
+  /** The depth of the deepest usual expression, and the levels whose bytes hold it. */
+  private static final int USUAL_DEPTH = 1020;
+
+  private static final int LEVELS_OF_USUAL_DEPTH = 400;
+
   private static final Set<String> CHAINING = Set.of("CREATE", "ALTER", "WITH", "OVER", "COLLATE");
 
   /** The tokens between two parentheses, or those of the whole statement. */
@@ -31,16 +37,26 @@ final class Nesting {
     int tokensOfItem;
     int deepestInItem;
     int deepestItem;
+    int conditions;
+    int deepestCondition;
 
     Group(boolean isLink, boolean isRow) {
       this.isLink = isLink;
       this.isRow = isRow;
     }
 
-    int endItem() {
-      deepestItem = Math.max(deepestItem, tokensOfItem + deepestInItem);
+    void endCondition() {
+      deepestCondition = Math.max(deepestCondition, tokensOfItem + deepestInItem);
+      conditions++;
       tokensOfItem = 0;
       deepestInItem = 0;
+    }
+
+    int endItem() {
+      endCondition();
+      deepestItem = Math.max(deepestItem, conditions - 1 + deepestCondition);
+      conditions = 0;
+      deepestCondition = 0;
       return deepestItem;
     }
   }
@@ -55,16 +71,26 @@ final class Nesting {
 
   /** Returns the levels of a statement, without those of the views and triggers that it uses. */
   static long of(SqlStatement sql) {
-    return new Nesting().count(sql);
+    return new Nesting().count(sql, /* isFlat= */ false);
+  }
+
+  /** Returns the levels that {@link #of} is sure to count too many. */
+  static long surplus(SqlStatement sql) {
+    if (!isFlat(sql)) {
+      return 0;
+    }
+    // SQLite's own limit on the depth is no proof, because row values escape it.
+    long depth = new Nesting().count(sql, /* isFlat= */ true);
+    return sql.levels() - (depth <= USUAL_DEPTH ? Math.min(depth, LEVELS_OF_USUAL_DEPTH) : depth);
   }
 
   /**
-   * Returns whether only the depth of an expression matters, which SQLite limits itself. Such a
-   * statement is no definition, and has at most one query. Its rows name the same functions,
-   * because SQLite chains only a mixture of constant and computed rows. Its results are short,
-   * because an alias adds their depth to that of a condition.
+   * Returns whether only the depth of an expression matters. Such a statement is no definition, and
+   * has at most one query. Its rows name the same functions and have no condition that could make
+   * them constant, because SQLite chains only a mixture of constant and computed rows. Its results
+   * are short, because an alias adds their depth to that of a condition.
    */
-  static boolean isFlat(SqlStatement sql) {
+  private static boolean isFlat(SqlStatement sql) {
     Set<List<String>> rows = new HashSet<>();
     int queries = 0;
     boolean isInResults = false;
@@ -81,10 +107,15 @@ final class Nesting {
             .toList());
       }
     }
-    return queries <= 1 && rows.size() <= 1;
+    return queries <= 1
+        && rows.size() <= 1
+        && rows.stream().flatMap(List::stream).noneMatch(name -> name.matches("(?i)AND|OR|IN"));
   }
 
-  private long count(SqlStatement sql) {
+  private long count(SqlStatement sql, boolean isFlat) {
+    // Conditions lie side by side below their operators, unless CASE or BETWEEN spans several.
+    boolean splitsAtOr = isFlat && !sql.hasKeyword("CASE");
+    boolean splitsAtAnd = splitsAtOr && !sql.hasKeyword("BETWEEN");
     boolean chainsAllRows = sql.isAt(0, "CREATE");
     for (int i = 0; i < sql.size(); i++) {
       group.isLiteral &= sql.isLiteral(i);
@@ -95,7 +126,13 @@ final class Nesting {
         case ",", ";" -> group.endItem();
         // SQLite turns each window into a subquery.
         case "SELECT", "VALUES", "OVER" -> levels += LEVELS_OF_SELECT;
-        default -> group.tokensOfItem++;
+        default -> {
+          if ((splitsAtOr && sql.isAt(i, "OR")) || (splitsAtAnd && sql.isAt(i, "AND"))) {
+            group.endCondition();
+          } else {
+            group.tokensOfItem++;
+          }
+        }
       }
     }
     while (!outer.isEmpty()) {
@@ -103,7 +140,7 @@ final class Nesting {
     }
     // Adjacent rows of literals are one link, except beside WITH and in the schema.
     long links = chainsAllRows ? rows : Math.min(rows, 2 * computedRows);
-    return levels + links * LEVELS_OF_ROW + group.endItem();
+    return levels + (isFlat ? 0 : links * LEVELS_OF_ROW) + group.endItem();
   }
 
   private void open(SqlStatement sql, int place) {

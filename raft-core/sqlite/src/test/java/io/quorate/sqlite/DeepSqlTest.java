@@ -128,11 +128,21 @@ class DeepSqlTest {
   @ParameterizedTest
   @EnumSource(
       mode = EnumSource.Mode.MATCH_ALL,
-      names = "COMPUTED.*|OPERATORS|OPERATORS_IN.*|.*ALIAS|WINDOWS|COMPOUND_OF_VALUES")
+      names =
+          "COMPUTED.*|OPERATORS|OPERATORS_IN.*|.*ALIAS|.*ROW_VALUES|FOLDED_ROWS|WINDOWS|COMPOUND_OF_VALUES")
   void anUnwrappedConnectionNeedsNoLargeStackEither(RecursiveForm form) throws Exception {
     assertThat(grow(form, 245, 4000, "-Xss1m", "-Dunwrap=true"))
         .contains(form + " 490 ")
         .doesNotContain("245 " + FAILED);
+  }
+
+  @Tag("slow")
+  @Test
+  void anUnwrappedConnectionSurvivesASmallStack() throws Exception {
+    var form = RecursiveForm.OPERATORS_IN_CONDITION;
+    assertThat(grow(form, 990, 990, "-Xss256k", "-Dunwrap=true"))
+        .contains(form + " 990 ")
+        .doesNotContain(FAILED);
   }
 
   @Tag("thorough")

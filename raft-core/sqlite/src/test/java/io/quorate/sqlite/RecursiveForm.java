@@ -25,6 +25,13 @@ enum RecursiveForm {
   OPERATORS(n -> "SELECT " + list(n, "+", i -> "1")),
   OPERATORS_IN_CONDITION(
       n -> "CREATE TABLE t (a)", n -> "SELECT count(*) FROM t WHERE " + "~".repeat(n) + "a"),
+  OPERATORS_THROUGH_ROW_VALUES(
+      n -> "CREATE TABLE t (a)",
+      n -> "SELECT count(*) FROM t WHERE " + "(".repeat(19) + "a"
+          + (",a)=(a,a)" + " IS a".repeat(n)).repeat(19)),
+  FOLDED_ROWS(
+      n -> "CREATE TABLE t (a)",
+      n -> "INSERT INTO t VALUES " + list(n, ",", i -> "(" + i % 2 + " AND random())")),
   OPERATORS_THROUGH_ALIAS(
       n -> "SELECT " + "~".repeat(n) + "random() * 0 a WHERE " + "~".repeat(n) + "a OR 1"),
   PARENTHESES(n -> "SELECT " + "(".repeat(n) + "1" + ")".repeat(n)),

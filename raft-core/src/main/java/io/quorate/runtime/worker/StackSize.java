@@ -14,8 +14,14 @@ public final class StackSize {
    */
   private static final long LEAST_BYTES = 8 << 20;
 
+  /** The bytes of other threads' stacks, or 0 for the JVM's default. */
+  private static final long OF_OTHERS = ofOtherThreads();
+
   /** The bytes of the stack, which is never smaller than {@code -Xss} demands. */
-  public static final long OF_STATE_MACHINES = Math.max(LEAST_BYTES, ofOtherThreads());
+  public static final long OF_STATE_MACHINES = Math.max(LEAST_BYTES, OF_OTHERS);
+
+  /** Whether {@code -Xss} gives other threads less than the usual 1 MiB. */
+  public static final boolean IS_SMALL = OF_OTHERS > 0 && OF_OTHERS < 1 << 20;
 
   private StackSize() {}
 
