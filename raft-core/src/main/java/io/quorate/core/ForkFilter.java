@@ -11,7 +11,19 @@ import io.quorate.model.Fork;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what happens to messages after an operator has forced a configuration.
+ * Decides what happens to messages after an operator has forced a configuration. A named server
+ * follows the fork if:
+ *
+ * <ol>
+ *   <li>the fork began in the log that it follows;
+ *   <li>it has not heard a leader for an election timeout, so a healthy majority keeps its members;
+ *   <li>the forked log is at least as up to date as its own, which might otherwise contain
+ *       committed entries that the fork lacks.
+ * </ol>
+ *
+ * <p>The server then truncates what the fork lacks, takes the fork's term, forgets its vote, and
+ * campaigns only once it has the forced configuration. It stops if it finds a committed entry
+ * replaced.
  *
  * <p>Design: {@code docs/design/membership.md}.
  */

@@ -18,6 +18,11 @@ import io.quorate.message.FollowerReport;
  *   <li>A leader sends each of its snapshots to the witnesses, so that they can shorten their logs.
  * </ul>
  *
+ * <p>A witness cannot send a snapshot that contains a failed command, or take one that repairs a
+ * voter which has applied such a command. That voter waits for another leader. The witness does not
+ * hand over to it, because the voter would stop as leader. The rules W1 to W5 cover the leadership
+ * of a witness.
+ *
  * <p>A witness announces support for every command version, by which the others recognise it
  * without a new message format.
  *

@@ -34,6 +34,14 @@ import java.util.function.LongSupplier;
 /**
  * The transport that {@link ByteTransport} builds.
  *
+ * <p>A server without the secret answers a message with a hello, and gets the secret if it is a
+ * member. The proof is an HMAC-SHA256 of the group and both ids, keyed with the secret. It needs no
+ * nonce, because the channel authenticates the sender. Messages that belong to no group have no
+ * proof. A handshake for each pair would save some bytes, but would have to notice restarts and
+ * repeat its steps on a timer.
+ *
+ * <p>Messages are not split, because the parts would need buffers and timeouts of their own.
+ *
  * <p>Design: {@code docs/design/network.md}.
  */
 final class ChannelTransport implements Transport {

@@ -9,6 +9,12 @@ package io.quorate.log.index;
  * <p>The factor doubles as the index grows, so that it adds fewer positions than those from which
  * the cleaner merges. The groups that write least are the last to get such positions.
  *
+ * <p>With 1,000 busy groups, the cleaner of preview 4 can still read gigabytes in one call and
+ * exceed {@code maxWriteStall}, so that leaders step down. That ends when the newer release's
+ * entries are compacted or copied, so an operator takes snapshots before a rollback. More positions
+ * would enlarge the state to tens of megabytes, and overstating the sizes of the runs would keep
+ * that cleaner from freeing the disk.
+ *
  * @param factor distance at which a run ends, for each byte of its blocks
  */
 record ScatterLimit(long factor) {

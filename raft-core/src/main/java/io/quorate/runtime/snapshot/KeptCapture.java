@@ -20,7 +20,20 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A snapshot that exists only as its two parts: the sessions in a stored light snapshot, and the
- * state in an open capture. Receivers get the same bytes as from a stored copy.
+ * state in an open capture. Receivers get the same bytes as from a stored copy. If a file changes
+ * meanwhile, the receiver finds a wrong checksum before any restore.
+ *
+ * <p>These alternatives were rejected:
+ *
+ * <ul>
+ *   <li>adopting the received files, so that the follower writes only once. The follower
+ *       acknowledges a snapshot before the restore, and a database changes some files in place, so
+ *       a crash or a rollback could find no intact snapshot.
+ *   <li>durable captures, because they would pin files across restarts, and older releases would
+ *       delete them
+ *   <li>a checksum at the end, which saves the first read, because followers of older releases
+ *       identify a transfer by its checksum
+ * </ul>
  */
 final class KeptCapture {
   private static final SafeLogger LOG = SafeLogger.limited(KeptCapture.class);

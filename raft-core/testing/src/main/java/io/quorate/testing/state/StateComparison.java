@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The judge of whether two state machines are equal. A digest is the application's own definition
- * of its state, so the fields decide only if there is none.
+ * of its state, so the fields decide only if there is none. They may contain a cache that depends
+ * on its history.
  */
 final class StateComparison {
   private final Class<?> application;
