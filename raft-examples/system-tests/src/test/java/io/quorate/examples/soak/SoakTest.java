@@ -20,6 +20,13 @@ import org.junit.jupiter.api.Test;
  * Runs the soak test for up to a minute with each load, or for the number of minutes in
  * {@code -Dsoak.minutes}. From 20 minutes on, disks and heaps must also be level in the second
  * half. {@code -Dsoak.seed} draws other loads and faults.
+ *
+ * <p>The logs must reach their steady size in the first half, so a machine that is too busy for
+ * that fails the test. The report's longest time without a write is not a failover time, because
+ * the writers can wait for a new group.
+ *
+ * <p>In {@code soaksBusyGroups}, all groups are busy and one disk after the other is filled, which
+ * needs root.
  */
 @Tag("thorough")
 class SoakTest {

@@ -29,7 +29,31 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The command {@code inject}: a node receives a message that the scenario made up. */
+/**
+ * The command {@code inject}: a node receives a message that the scenario made up.
+ *
+ * <pre>
+ *   PreVote|RequestVote term=8 last=ID [transfer]
+ *   PreVoteResponse|RequestVoteResponse term=8 ok|refused
+ *   PreVoteResponse term=8 refused removed=N
+ *   AppendEntries term=8 prev=ID [entries=TERMS] [commit=N]
+ *   AppendEntriesResponse term=8 ok match=N
+ *   AppendEntriesResponse term=8 refused prev=ID last=ID
+ *   InstallSnapshot term=8 last=ID voters=… [outgoing=…] [learners=…] [next-learners=…]
+ *   TimeoutNow term=8
+ * </pre>
+ *
+ * <ul>
+ *   <li>The {@code term} of a vote request is the one for which the node campaigns.
+ *   <li>{@code removed=N} says that the asking node has not been a member since the configuration
+ *       at index N.
+ *   <li>{@code prev} of a rejection is the previous entry of the request, and {@code last} the end
+ *       of the sender's log.
+ *   <li>Entries and snapshots have the same content as with {@code log}.
+ *   <li>An answer gets the session and the round of the newest request that its receiver has sent
+ *       to its sender.
+ * </ul>
+ */
 final class InjectCommand {
   private static final LineOption<Long> TERM = LineOption.required("term", ValueKinds.NUMBER);
   private static final LineOption<EntryId> LAST = LineOption.required("last", ValueKinds.ID);

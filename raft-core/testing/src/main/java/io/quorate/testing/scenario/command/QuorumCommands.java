@@ -16,7 +16,18 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** Commands that check the rules for majorities without a cluster. */
+/**
+ * The expectations that check the rules for majorities without a cluster.
+ *
+ * <ul>
+ *   <li>{@code commit-of voters=a,b,c [outgoing=…] match=a:9,b:7 = 7} checks the highest index that
+ *       a majority of each half has. A voter that is not in {@code match} has nothing. With
+ *       {@code terms=TERMS term=T from=N}, it checks where a leader of term T with this log moves
+ *       its commit index from N.
+ *   <li>{@code vote-of voters=a,b,c [outgoing=…] [yes=a] [no=b] = won|lost|pending} checks the
+ *       result of an election.
+ * </ul>
+ */
 final class QuorumCommands {
   private static final LineOption<Map<NodeId, Long>> MATCH =
       LineOption.required("match", ValueKinds.INDEXES);
