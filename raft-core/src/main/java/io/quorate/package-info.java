@@ -8,8 +8,8 @@
  * supplies the codecs and the snapshots. Guide: {@code docs/tutorial.md}.
  *
  * <p>This package is their foundation. To use it directly, implement a
- * {@link io.quorate.StateMachine}. Every server applies the same commands to its replica,
- * in the same order:
+ * {@link io.quorate.StateMachine}. Every server applies the same commands to its replica, in the
+ * same order:
  *
  * <pre>{@code
  * class Counter implements StateMachine<Long, Long> {
