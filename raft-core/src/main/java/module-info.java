@@ -39,6 +39,8 @@ module io.quorate {
       io.quorate.testing;
   exports io.quorate.runtime.digest to
       io.quorate.json;
+  exports io.quorate.runtime.snapshot to
+      quorate.cli;
   exports io.quorate.runtime.start to
       quorate.cli,
       io.quorate.testing;

@@ -68,6 +68,13 @@ public final class StoredSessions {
     return SessionTable.fromBytes(sessions);
   }
 
+  /** Leaves the stream where {@link #read} would, without memory for the sessions or a check. */
+  public static void skip(InputStream in) throws IOException {
+    DataInputStream data = new DataInputStream(in);
+    int first = data.readInt();
+    data.skipNBytes((long) Integer.BYTES + (first == LIGHT ? data.readInt() : first));
+  }
+
   private static int checksum(Bytes sessions) {
     CRC32C checksum = new CRC32C();
     sessions.update(checksum);

@@ -17,6 +17,11 @@ import io.quorate.fixtures.Await;
 import io.quorate.fixtures.ChildProcess;
 import io.quorate.fixtures.Jvm;
 import io.quorate.fixtures.Steady;
+import io.quorate.json.CommandContext;
+import io.quorate.json.RefusedException;
+import io.quorate.json.TypedCommand;
+import io.quorate.json.TypedQuery;
+import io.quorate.json.TypedService;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.model.NodeId;
 import io.quorate.structures.Structures;
@@ -110,6 +115,7 @@ class QuorateCommandsTest {
     inspectAndRepair(marked);
     spread();
     showLocksAndPage();
+    lookIntoService();
     decide();
     for (String words : List.of(
         "--help",
@@ -278,6 +284,55 @@ class QuorateCommandsTest {
 
       noteFirstLine("ui", target);
       noteFirstLine("map watch", " settings" + target);
+    }
+  }
+
+  /** A typed service without fields, because the keys of its JSON belong to the application. */
+  record Blank() {
+    sealed interface Change<R> extends TypedCommand<Blank, R> {}
+
+    sealed interface Question<R> extends TypedQuery<Blank, R> {}
+
+    record Touch() implements Change<Boolean> {
+      @Override
+      public Boolean apply(Blank state, CommandContext context) {
+        return true;
+      }
+    }
+
+    record Show(boolean refuse) implements Question<Blank> {
+      @Override
+      public Blank answer(Blank state) {
+        if (refuse) {
+          throw new RefusedException("as asked");
+        }
+        return state;
+      }
+    }
+  }
+
+  private void lookIntoService() throws IOException {
+    NodeId self = NodeId.of("t1");
+    NettyTransport transport =
+        NettyTransport.builder(Servers.CLUSTER, self).listen("127.0.0.1:0").build();
+    try (var node = TypedService.of(Blank::new, Blank.Change.class, Blank.Question.class)
+        .withRemoteClients()
+        .newStateMachine()
+        .nodeBuilder()
+        .transport(transport)
+        .dataDirectory(data.resolve("t1"))
+        .config(Steady.ALONE)
+        .bootstrap(List.of(self))
+        .start()) {
+      node.propose(new Blank.Touch()).join();
+      String target = " --cluster " + Servers.CLUSTER + " --server 127.0.0.1:"
+          + transport.localAddress().getPort();
+      note("log dump --running", run("log dump --running", path("t1")));
+      note("state", run("state" + target));
+      note("state, not JSON", run("state", path("backup")));
+      note("query", run("query" + target, "{\"@type\":\"Show\"}"));
+      note("query, refused", run("query" + target, "{\"@type\":\"Show\",\"refuse\":true}"));
+      note("query, unknown", run("query" + target, "{\"@type\":\"Other\"}"));
     }
   }
 

@@ -4,6 +4,7 @@ package io.quorate.cli;
 import io.quorate.cli.cluster.DecideCommand;
 import io.quorate.cli.cluster.LockCommand;
 import io.quorate.cli.cluster.MemberCommand;
+import io.quorate.cli.cluster.QueryCommand;
 import io.quorate.cli.cluster.SnapshotCommand;
 import io.quorate.cli.cluster.SpreadCommand;
 import io.quorate.cli.cluster.StatusCommand;
@@ -21,6 +22,7 @@ import io.quorate.cli.map.MapCommand;
 import io.quorate.cli.recovery.BackupCommand;
 import io.quorate.cli.recovery.ForceConfigurationCommand;
 import io.quorate.cli.recovery.RestoreCommand;
+import io.quorate.cli.recovery.StateCommand;
 import io.quorate.cli.server.ServerCommand;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -57,6 +59,8 @@ import picocli.CommandLine.ScopeType;
       SpreadCommand.class,
       VersionCommand.class,
       LockCommand.class,
+      StateCommand.class,
+      QueryCommand.class,
       RehearseCommand.class,
       BackupCommand.class,
       RestoreCommand.class,

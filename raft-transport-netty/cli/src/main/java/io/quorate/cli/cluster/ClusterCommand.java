@@ -97,7 +97,7 @@ public abstract class ClusterCommand implements Callable<Integer> {
   }
 
   /** Returns whether the operator has chosen a group, or the command has found the only one. */
-  final boolean isGroupNamed() {
+  protected final boolean isGroupNamed() {
     return hasFoundGroup || spec.commandLine().getParseResult().hasMatchedOption("--group");
   }
 
@@ -328,7 +328,12 @@ public abstract class ClusterCommand implements Callable<Integer> {
     return ArgumentConverters.checked(
             "--cluster or QUORATE_CLUSTER",
             () -> RaftClient.builder(cluster(), Codec.bytes(), Codec.bytes()))
-        .operator(true);
+        .operator(isForOperators());
+  }
+
+  /** Returns whether the command may use the connections that servers reserve for operators. */
+  boolean isForOperators() {
+    return true;
   }
 
   /** Returns whether the command is for all groups, unless the operator has chosen one. */

@@ -6,6 +6,8 @@ import io.quorate.text.Printable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +23,11 @@ import picocli.CommandLine.Spec;
 
 /** The output of a command: text for people, or one JSON object a line for scripts. */
 public final class Output {
+  /** In another locale, the output would turn characters into question marks. */
+  public static final boolean PRINTS_UNICODE =
+      Charset.defaultCharset().equals(StandardCharsets.UTF_8)
+          && "UTF-8".equals(System.getProperty("native.encoding"));
+
   /** Moves the cursor of a terminal to the top left, and clears everything after it. */
   private static final String CLEAR = "\033[H\033[J";
 
@@ -65,6 +72,12 @@ public final class Output {
   /** Works like {@link #print}, with JSON in ASCII, so that no locale changes a user's data. */
   public void printExactly(Map<String, ?> data, String text) {
     command.commandLine().getOut().println(json ? inAscii(Json.of(data)) : Printable.lines(text));
+    requireWritten();
+  }
+
+  /** Prints text that is printable already, without a line break. Fails like {@link #print}. */
+  public void printPart(String text) {
+    command.commandLine().getOut().print(text);
     requireWritten();
   }
 

@@ -4,6 +4,7 @@ package io.quorate.cli.directory;
 import io.quorate.StoppedServer;
 import io.quorate.cli.console.Output;
 import io.quorate.cli.console.UsageException;
+import io.quorate.log.StoppedLog;
 import io.quorate.model.GroupId;
 import io.quorate.model.RecoveredLog;
 import java.nio.file.Path;
@@ -40,15 +41,13 @@ public abstract class DirectoryCommand implements Callable<Integer> {
   }
 
   public static RecoveredLog log(StoppedServer server, GroupId group) {
-    return server
-        .log()
-        .log(group)
-        .orElseThrow(() -> new UsageException(server.id() + " has no data of group "
+    return log(server.log(), server.id().toString(), group);
+  }
+
+  static RecoveredLog log(StoppedLog logs, String owner, GroupId group) {
+    return logs.log(group)
+        .orElseThrow(() -> new UsageException(owner + " has no data of group "
             + group.value() + ". Choose one of its groups with --group: "
-            + server.log().groups().stream()
-                .map(GroupId::value)
-                .sorted()
-                .limit(10)
-                .toList()));
+            + logs.groups().stream().map(GroupId::value).sorted().limit(10).toList()));
   }
 }

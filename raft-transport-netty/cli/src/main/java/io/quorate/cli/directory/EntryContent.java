@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.cli.directory;
 
+import io.quorate.cli.console.JsonText;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.CommandOutcome;
@@ -10,13 +11,22 @@ import io.quorate.session.KeyLimits;
 import io.quorate.session.KeyedCommand;
 import io.quorate.session.SessionCommand;
 import io.quorate.text.Printable;
+import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The content of log entries as text, without the codec of the application. */
 final class EntryContent {
+  /** The beginning of a JSON command. A typed one may name the version that it needs. */
+  private static final Pattern JSON_START = Pattern.compile("(v\\d{1,10}:|)\\s*[{\\[]");
+
+  /** Number of characters after which a content that is not JSON ends for people. */
+  private static final int MAX_TEXT = 200;
+
   private EntryContent() {}
 
   /** Returns the kind of an entry in words. A command in a session is a command for its reader. */
@@ -39,6 +49,23 @@ final class EntryContent {
       case EXTENSION -> ofExtension(payload);
       case OPEN_SESSION, NO_OP -> ofBytes(payload);
     };
+  }
+
+  /** Returns one line: the whole of a JSON command, or the beginning of any other content. */
+  static String forPeople(LogEntry entry) {
+    boolean hasCommand = entry.kind() == EntryKind.COMMAND
+        || (entry.kind().isCommand() && entry.payload().size() >= SessionCommand.HEADER_BYTES);
+    Bytes command = hasCommand ? KeyedCommand.commandIn(entry) : Bytes.EMPTY;
+    Matcher start = JSON_START.matcher(command.toUtf8());
+    try {
+      if (start.lookingAt()) {
+        return start.group(1) + JsonText.of(command.from(start.end(1)));
+      }
+    } catch (IOException e) {
+      // The command only begins like JSON.
+    }
+    String text = of(entry);
+    return Printable.line(text.length() > MAX_TEXT ? text.substring(0, MAX_TEXT) + "…" : text);
   }
 
   private static String ofExtension(Bytes payload) {

@@ -2,11 +2,17 @@
 package io.quorate.cli.directory;
 
 import io.quorate.StoppedServer;
+import io.quorate.cli.console.Output;
 import io.quorate.cli.console.UsageException;
+import io.quorate.log.StoppedLog;
+import io.quorate.model.CommandOutcome;
+import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;
 import io.quorate.model.RecoveredLog;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -18,14 +24,14 @@ import picocli.CommandLine.Option;
 /** The command {@code log dump}. */
 @Command(
     name = "dump",
-    description = "Prints one entry a line: index, term, kind, time, size, and the content as text"
-        + " or in hexadecimal digits.")
+    description = "Prints one entry a line: index, term, kind, time, size, and the content as JSON,"
+        + " text or hexadecimal digits. Without --json, a failed command has a mark.")
 final class LogDumpCommand extends DirectoryCommand {
   /** Number of bytes to read at once. */
   private static final long PART_BYTES = 1 << 20;
 
-  /** Number of characters after which a content ends, unless the output is JSON. */
-  private static final int MAX_TEXT = 200;
+  /** Number of times that the log of a running server is opened before a failure counts. */
+  private static final int MAX_ATTEMPTS = 20;
 
   @Option(
       names = "--from",
@@ -39,44 +45,118 @@ final class LogDumpCommand extends DirectoryCommand {
       description = "Last entry to print. Default: the last one of the log.")
   private @Nullable Long to;
 
+  @Option(
+      names = "--running",
+      description = "Read the log of a running server, whose last entries may be uncommitted.")
+  private boolean isRunning;
+
+  /** The next entry to print, or 0 until the range is known. It outlasts an attempt. */
+  private long next;
+
+  /** The check that throws the damage before which a log has ended. */
+  private interface DamageCheck {
+    void requireWholeLog() throws IOException;
+  }
+
   @Override
   public Integer call() throws IOException {
+    if (isRunning) {
+      dumpRunning();
+      return 0;
+    }
     try (StoppedServer server = StoppedServer.openUntilDamage(directory)) {
-      if (server.log().log(group()).isEmpty()) {
-        server.requireWholeLog();
-      }
-      RecoveredLog log = log(server);
-      long first = log.base().lastIncluded().index() + 1;
-      long next = from == null ? first : Math.max(first, from);
-      long last = to == null ? log.lastIndex() : Math.min(log.lastIndex(), to);
-      if (next > last && (from != null || to != null)) {
-        if (next > log.lastIndex()) {
-          server.requireWholeLog();
-        }
-        throw new UsageException("no entry is in this range: " + extent(first, log.lastIndex()));
-      }
-      if (next > last || (from != null && Math.max(1, from) < first)) {
-        output.warn(extent(first, log.lastIndex()) + ".");
-      }
-      long partBytes = PART_BYTES;
-      while (next <= last) {
-        try {
-          List<LogEntry> entries =
-              server.log().entries(group(), next, partBytes == 1 ? next : last, partBytes);
-          entries.forEach(this::print);
-          next += entries.size();
-        } catch (IOException e) {
-          if (partBytes == 1) {
-            throw e;
-          }
-          partBytes = 1; // The entries before the damaged one are readable.
-        }
-      }
-      if (to == null || to > log.lastIndex()) {
-        server.requireWholeLog();
-      }
+      dump(server.log(), server.id().toString(), server::requireWholeLog);
+    } catch (IOException e) {
+      String why = Output.reasonOf(e);
+      throw why.contains(" is in use by ") ? new IOException(why + ", or add --running", e) : e;
     }
     return 0;
+  }
+
+  /**
+   * Opens the log again after a failure, because a file that the server is writing, has deleted or
+   * uses for a new segment looks damaged. No wrong entry can come from such a file, because each
+   * record has a checksum and names its segment's life.
+   */
+  private void dumpRunning() throws IOException {
+    for (int attempt = 1; ; attempt++) {
+      List<IOException> damage = new ArrayList<>();
+      try (StoppedLog logs = StoppedLog.openUnlocked(directory.resolve("log"), damage::add)) {
+        dump(logs, directory.toString(), () -> {
+          if (!damage.isEmpty()) {
+            throw damage.get(0);
+          }
+        });
+        return;
+      } catch (IOException e) {
+        if (attempt == MAX_ATTEMPTS) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  private void dump(StoppedLog logs, String owner, DamageCheck check) throws IOException {
+    if (logs.log(group()).isEmpty()) {
+      check.requireWholeLog();
+    }
+    RecoveredLog log = log(logs, owner, group());
+    long first = log.base().lastIncluded().index() + 1;
+    long last = to == null ? log.lastIndex() : Math.min(log.lastIndex(), to);
+    if (next == 0) {
+      next = start(first, last, log, check);
+    } else if (next < first) {
+      long gapEnd = Math.min(first - 1, last);
+      output.warn("the entries " + next + " to " + gapEnd + " were compacted meanwhile.");
+      next = first;
+    }
+    Map<Long, String> marks = marksOf(log);
+    long partBytes = PART_BYTES;
+    while (next <= last) {
+      try {
+        List<LogEntry> entries =
+            logs.entries(group(), next, partBytes == 1 ? next : last, partBytes);
+        entries.forEach(entry -> print(entry, marks.getOrDefault(entry.index(), "")));
+        next += entries.size();
+      } catch (IOException e) {
+        if (partBytes == 1) {
+          throw e;
+        }
+        partBytes = 1; // The entries before the damaged one are readable.
+      }
+    }
+    if (to == null || to > log.lastIndex()) {
+      check.requireWholeLog();
+    }
+  }
+
+  /** Returns the first entry to print, and says so if the log lacks a part of the range. */
+  private long start(long first, long last, RecoveredLog log, DamageCheck check)
+      throws IOException {
+    long start = from == null ? first : Math.max(first, from);
+    if (start > last && (from != null || to != null)) {
+      if (start > log.lastIndex()) {
+        check.requireWholeLog();
+      }
+      throw new UsageException("no entry is in this range: " + extent(first, log.lastIndex()));
+    }
+    if (start > last || (from != null && Math.max(1, from) < first)) {
+      output.warn(extent(first, log.lastIndex()) + ".");
+    }
+    return start;
+  }
+
+  /** Returns the marks of the failed commands. The first outcome of a command counts. */
+  private static Map<Long, String> marksOf(RecoveredLog log) {
+    Map<Long, String> marks = new HashMap<>();
+    for (LogEntry entry : log.controlEntries()) {
+      if (entry.kind() == EntryKind.OUTCOME) {
+        CommandOutcome outcome = CommandOutcome.fromBytes(entry.payload());
+        marks.putIfAbsent(outcome.index(), outcome.failed() ? " [failed]" : "");
+      }
+    }
+    marks.putIfAbsent(log.hardState().failedIndex(), " [failed here, undecided]");
+    return marks;
   }
 
   private static String extent(long first, long last) {
@@ -86,8 +166,8 @@ final class LogDumpCommand extends DirectoryCommand {
         + (first > 1 ? ", and a snapshot has replaced those up to " + (first - 1) : "");
   }
 
-  private void print(LogEntry entry) {
-    String content = EntryContent.of(entry);
+  private void print(LogEntry entry, String mark) {
+    String content = output.isJson() ? EntryContent.of(entry) : EntryContent.forPeople(entry);
     String kind = EntryContent.kind(entry);
     String time = entry.time() == 0 ? "-" : Instant.ofEpochMilli(entry.time()).toString();
     Map<String, Object> map = new LinkedHashMap<>();
@@ -107,7 +187,7 @@ final class LogDumpCommand extends DirectoryCommand {
                 kind,
                 time,
                 entry.payload().size(),
-                content.length() > MAX_TEXT ? content.substring(0, MAX_TEXT) + "…" : content)
+                content + mark)
             .stripTrailing());
   }
 }

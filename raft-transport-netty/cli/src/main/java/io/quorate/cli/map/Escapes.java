@@ -4,6 +4,7 @@ package io.quorate.cli.map;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.quorate.cli.console.Output;
 import io.quorate.cli.console.UsageException;
 import io.quorate.model.Bytes;
 import io.quorate.text.Printable;
@@ -21,10 +22,6 @@ final class Escapes {
   private static final Pattern ESCAPE = Pattern.compile("\\\\(\\\\|x\\p{XDigit}{2})?");
   private static final HexFormat HEX = HexFormat.of().withPrefix("\\x");
 
-  /** In another locale, the output would turn characters into question marks. */
-  private static final boolean PRINTS_UNICODE = Charset.defaultCharset().equals(UTF_8)
-      && "UTF-8".equals(System.getProperty("native.encoding"));
-
   private Escapes() {}
 
   /** Returns the text, or null if the bytes are not UTF-8. */
@@ -38,7 +35,7 @@ final class Escapes {
   }
 
   static String format(Bytes bytes) {
-    boolean isUnicode = PRINTS_UNICODE && textOf(bytes) != null;
+    boolean isUnicode = Output.PRINTS_UNICODE && textOf(bytes) != null;
     Charset charset = isUnicode ? UTF_8 : ISO_8859_1;
     StringBuilder shown = new StringBuilder();
     new String(bytes.toByteArray(), charset).codePoints().forEach(point -> {

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.cli.recovery;
 
-import io.quorate.RaftException;
-import io.quorate.RaftStatus;
 import io.quorate.ServerReport;
 import io.quorate.StoppedServer;
 import io.quorate.backup.Backup;
@@ -18,10 +16,7 @@ import io.quorate.cli.console.GroupResults;
 import io.quorate.cli.console.Output;
 import io.quorate.cli.console.UsageException;
 import io.quorate.cli.directory.DirectoryCommand;
-import io.quorate.cli.status.ClusterStatus;
 import io.quorate.cli.status.MissingGroupReasons;
-import io.quorate.cli.status.SplitBrain;
-import io.quorate.concurrent.Waits;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.model.HardState;
@@ -39,9 +34,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -59,7 +51,7 @@ import picocli.CommandLine.Parameters;
     },
     subcommands = BackupVerifyCommand.class)
 public final class BackupCommand extends ClusterCommand {
-  private static final String NO_QUORUM =
+  static final String NO_QUORUM =
       " the state of one server without a quorum, so acknowledged writes may be missing.";
 
   /** Optional only for the parser, which would demand it before the subcommand too. */
@@ -96,11 +88,6 @@ public final class BackupCommand extends ClusterCommand {
 
   private final KeptBackups kept = new KeptBackups();
 
-  /** A step before a backup that no quorum confirms. */
-  private interface Note {
-    void write() throws IOException;
-  }
-
   @Override
   public Integer call() throws Exception {
     Path target = file();
@@ -130,6 +117,7 @@ public final class BackupCommand extends ClusterCommand {
 
   @Override
   public int run(RaftClient<Bytes, Bytes> client) throws IOException, InterruptedException {
+    OnlineBackup online = new OnlineBackup(server, requiresQuorum, timeout());
     Overview overview = allGroups.among(client);
     if (overview == null) {
       BackupWriter.requireNew(file());
@@ -140,7 +128,7 @@ public final class BackupCommand extends ClusterCommand {
       Backup backup;
       PartialBackupCleanup partialBackups = PartialBackupCleanup.deleteAtExit(file());
       try (partialBackups) {
-        backup = download(client, reports, file(), () -> isConfirmed = false);
+        backup = online.download(client, reports, file(), () -> isConfirmed = false);
       }
       if (!isConfirmed) {
         output.warn("the backup has" + NO_QUORUM);
@@ -162,7 +150,8 @@ public final class BackupCommand extends ClusterCommand {
       try (RaftClient<Bytes, Bytes> ofGroup = client.forGroup(group, overview)) {
         List<ServerReport> reports = Objects.requireNonNull(overview.groups().get(group));
         set.expect(group, true);
-        var unused = download(ofGroup, reports, set.fileOf(group), () -> set.expect(group, false));
+        var unused =
+            online.download(ofGroup, reports, set.fileOf(group), () -> set.expect(group, false));
       }
     });
     return print(set, groupResults, "Repeat the command to add the missing groups.");
@@ -194,54 +183,6 @@ public final class BackupCommand extends ClusterCommand {
     if (BackupSet.isMarked(file, backup.group())) {
       output.warn("the backup has" + NO_QUORUM);
     }
-  }
-
-  /** Writes the backup of a running group, with a quorum if there is one. */
-  private Backup download(
-      RaftClient<Bytes, Bytes> client, List<ServerReport> known, Path target, Note unconfirmed)
-      throws IOException {
-    long deadline = System.nanoTime() + timeout().toNanos();
-    List<ServerReport> reports = known;
-    while (!hasLeader(reports) && mayElect(reports) && System.nanoTime() - deadline < 0) {
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(200));
-      reports = Waits.join(client.reports());
-    }
-    if (requiresQuorum || hasLeader(reports)) {
-      try {
-        return Waits.join(server == null ? client.backup(target) : client.backup(target, server));
-      } catch (CompletionException e) {
-        if (e.getCause() instanceof RaftException && !hasLeader(reports) && !mayElect(reports)) {
-          throw new IllegalStateException(
-              "no quorum of the voters answers, so none can confirm the backup. Run \"quorate"
-                  + " status\", or leave out --require-quorum for a backup that may lack writes",
-              e);
-        }
-        // The quorum may have been lost just now.
-        if (requiresQuorum
-            || !(e.getCause() instanceof RaftException)
-            || mayElect(Waits.join(client.reports()))) {
-          throw e;
-        }
-      }
-    }
-    unconfirmed.write();
-    return Waits.join(
-        server == null ? client.backupLocalState(target) : client.backupLocalState(target, server));
-  }
-
-  private static boolean hasLeader(List<ServerReport> reports) {
-    return reports.stream().anyMatch(report -> report.status().leader() != null);
-  }
-
-  /** Returns whether a quorum of the voters answers. */
-  private static boolean mayElect(List<ServerReport> reports) {
-    List<NodeId> running = reports.stream()
-        .map(ServerReport::status)
-        .filter(
-            status -> status.stopReason() == null && !status.lostDisk() && status.lastIndex() > 0)
-        .map(RaftStatus::self)
-        .toList();
-    return SplitBrain.isQuorum(running, ClusterStatus.best(reports).configuration());
   }
 
   /** Copies the snapshots of a stopped server. */
