@@ -148,7 +148,8 @@ final class EffectHandler<C, R> {
     } else if (effect instanceof Effect.SnapshotNeeded needed) {
       applier.post(new ApplierTask.SnapshotNeeded(needed.need()));
     } else if (effect instanceof Effect.ApplyStalled stalled) {
-      observer.on(new NodeEvent.ApplyStalled(stalled.index(), stalled.successor()));
+      long running = Math.max(stalled.index(), parts.apply.stateIndex());
+      observer.on(new NodeEvent.ApplyStalled(running, stalled.successor()));
     } else if (effect instanceof Effect.Removed) {
       observer.on(new NodeEvent.Removed());
     } else if (effect instanceof Effect.DiskLost lost) {

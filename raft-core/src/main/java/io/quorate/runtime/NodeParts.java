@@ -186,7 +186,7 @@ final class NodeParts<C, R> {
         new OldVersionFinding(settings.stateMachine(), settings.isBootstrap(), workers.nanoTime()),
         catchUp,
         leaderServices::whyFailing,
-        apply::keyCapacity);
+        apply);
     leaseReads = new LeaseReads(node.applier(), loop);
     queuedReads = new QueuedReads(node, requests, apply::whenAnswered);
     changes = new ChangeFeed(handle, server.log.loader(), apply::skipped);

@@ -319,7 +319,7 @@ final class RaftNodeImpl<C, R> implements RaftNode<C, R>, WatchCapacity {
         core.removed(),
         core.lostDisk(),
         core.diskFull(),
-        core.stalledIndex(),
+        core.stalledIndex() == 0 ? 0 : Math.max(core.stalledIndex(), parts.apply.stateIndex()),
         followers,
         core.stopReason());
   }

@@ -386,8 +386,8 @@ final class CommandApplier<C, R> {
 
   private NodeFailure brokenAt(LogEntry entry, Throwable cause) {
     String what = "the state machine failed at index " + entry.index();
-    String hint =
-        " (if this happens after each start, the command is the cause: see Recovery.skip)";
+    String hint = " (if this happens after each start although the disk, the memory and any"
+        + " database are sound, the command is the cause: see Recovery.skip)";
     return entry.index() <= foundIndex
         ? new NodeFailure(what + hint, Remedy.RESTART_OR_SKIP, cause)
         : new NodeFailure(what, cause);

@@ -30,6 +30,9 @@ final class LocalFindings {
   private static final String MAJORITY_LOST =
       "follow \"The majority is lost\" in docs/operate/recovery.md.";
 
+  private static final String POISON_COMMAND =
+      "follow \"A poison command stops a server\" in docs/operate/recovery.md.";
+
   private final GroupId group;
   private final long leaderTimeoutNanos;
   private final long maxApplyTime;
@@ -67,6 +70,7 @@ final class LocalFindings {
    *
    * @param noMember reason why the server belongs to no cluster, or null
    * @param leaderMissingFor time in nanoseconds for which the node has known no leader
+   * @param begunIndex index of the last entry that the state machine has begun
    */
   @Nullable
   Finding find(
@@ -74,6 +78,7 @@ final class LocalFindings {
       HealthFacts healthFacts,
       @Nullable String noMember,
       long leaderMissingFor,
+      long begunIndex,
       long now) {
     if (status.removed()) {
       return finding(
@@ -87,7 +92,7 @@ final class LocalFindings {
           : noCluster(status, noMember);
     } else if (isStuck(healthFacts, now)) {
       FailedCommandOpen open = healthFacts.openCommand();
-      return open == null ? stuck(status, healthFacts, now) : undecided(status, open);
+      return open == null ? stuck(status, healthFacts, begunIndex, now) : undecided(status, open);
     }
     return null;
   }
@@ -99,9 +104,7 @@ final class LocalFindings {
     String advice = switch (remedy) {
       case NONE -> null;
       case RESTART -> restart;
-      case RESTART_OR_SKIP ->
-        restart + " If that is the command, follow \"A poison command stops a server\" in"
-            + " docs/operate/recovery.md.";
+      case RESTART_OR_SKIP -> restart + " If that is the command, " + POISON_COMMAND;
       case REPAIR -> "A restart alone does not help. Repair the cause first.";
       case SAVE_STATE ->
         "Follow \"A command is undecided\" in docs/operate/recovery.md before you restart it.";
@@ -163,7 +166,7 @@ final class LocalFindings {
             + (status.last().index() == 0 ? "" : " If their disks are lost, " + MAJORITY_LOST));
   }
 
-  private Finding stuck(CoreStatus status, HealthFacts healthFacts, long now) {
+  private Finding stuck(CoreStatus status, HealthFacts healthFacts, long begunIndex, long now) {
     String machine = group.equals(GroupId.FIRST)
         ? "The state machine of " + status.self()
         : "State machine " + group.value() + " of " + status.self();
@@ -178,13 +181,15 @@ final class LocalFindings {
               + " machine, but not the log. Delete nothing of a DurableStateMachine: only a leader"
               + " can repair it.");
     }
-    String entry = "entry " + FindingTexts.number(status.lastApplied() + 1);
+    // A database reports its entries as applied only at the end of their batch.
+    String entry = "entry " + FindingTexts.number(Math.max(begunIndex, status.lastApplied() + 1));
     boolean isBusy = healthFacts.applyingSince() != Long.MAX_VALUE;
-    if (isBusy && status.lastApplied() >= status.commitIndex()) {
+    if (isBusy && status.lastApplied() >= begunIndex) {
+      String waiting = status.lastApplied() >= status.commitIndex() ? "reads" : "commands";
       return finding(
           FindingKind.STATE_MACHINE,
           status,
-          machine + " has let reads wait for "
+          machine + " has let " + waiting + " wait for "
               + FindingTexts.time(now - healthFacts.applyingSince()) + ".",
           "Look for a lock or an endless loop in a query, snapshot or digest, for example with"
               + " jstack.");
@@ -198,7 +203,8 @@ final class LocalFindings {
             : machine + " has failed on " + entry
                 + ", and waits for the others to decide whether the command counts.",
         isBusy
-            ? "Look for a lock or an endless loop in apply, for example with jstack."
+            ? "Look for a lock or an endless loop in apply, for example with jstack. If the"
+                + " command never ends, " + POISON_COMMAND
             : LegacyPhrases.START_OTHERS + " The log contains the exception.");
   }
 

@@ -9,12 +9,12 @@ import io.quorate.core.api.HealthFacts;
 import io.quorate.core.api.StopReason.Remedy;
 import io.quorate.model.Finding;
 import io.quorate.model.RaftRole;
+import io.quorate.runtime.apply.ApplyParts;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.metrics.SnapshotMeter;
 import io.quorate.runtime.worker.Durations;
 import io.quorate.runtime.worker.Workers;
-import io.quorate.session.KeyTableCapacity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -50,7 +50,7 @@ public final class NodeHealth {
   private final CatchUpRead catchUp;
   private final long electionTimeout;
   private final Supplier<@Nullable String> whyServiceFails;
-  private final Supplier<@Nullable KeyTableCapacity> keyRoom;
+  private final ApplyParts<?, ?> apply;
 
   /** Last index of the log at the start. A long replay of these entries is no problem. */
   private final long foundIndex;
@@ -59,7 +59,6 @@ public final class NodeHealth {
    * Creates the health of a node that has just started.
    *
    * @param whyServiceFails returns why a leader service does not start, or null
-   * @param keyRoom returns the room for idempotency keys, or null if there is plenty
    */
   public NodeHealth(
       NodeContext node,
@@ -69,7 +68,7 @@ public final class NodeHealth {
       OldVersionFinding oldVersion,
       CatchUpRead catchUp,
       Supplier<@Nullable String> whyServiceFails,
-      Supplier<@Nullable KeyTableCapacity> keyRoom) {
+      ApplyParts<?, ?> apply) {
     this.coreHandle = node.core();
     this.workers = node.workers();
     this.leader = catchUp.leader();
@@ -85,7 +84,7 @@ public final class NodeHealth {
     this.oldVersion = oldVersion;
     this.catchUp = catchUp;
     this.whyServiceFails = whyServiceFails;
-    this.keyRoom = keyRoom;
+    this.apply = apply;
     this.foundIndex = coreHandle.status().last().index();
   }
 
@@ -102,6 +101,7 @@ public final class NodeHealth {
     String noMember = coreHandle.whyNoMember();
     Backlog backlog = coreHandle.backlog();
     ServiceMonitor.Assessment verdict = service.verdict();
+    long begun = apply.stateIndex();
     long now = workers.nanoTime();
     List<Finding> findings = new ArrayList<>(members.find(status, healthFacts, verdicts, now));
     if (verdicts.isMarkedDiverged() && status.stopReason() == null) {
@@ -111,7 +111,7 @@ public final class NodeHealth {
     Finding problem = status.stopReason() != null
         ? localFindings.stopped(status, remedy)
         : localFindings.find(
-            status, healthFacts, noMember, leaderMissingFor(status, noMember), now);
+            status, healthFacts, noMember, leaderMissingFor(status, noMember), begun, now);
     if (problem == null
         && backlog != null
         && !backlog.isRestoring()
@@ -198,7 +198,7 @@ public final class NodeHealth {
         findings.add(time);
       }
       long nextTime = Math.max(coreHandle.entryTime(), workers.clockMillis());
-      Finding keys = KeyTableFullFinding.find(status.self(), keyRoom.get(), nextTime);
+      Finding keys = KeyTableFullFinding.find(status.self(), apply.keyCapacity(), nextTime);
       if (keys != null) {
         findings.add(keys);
       }

@@ -24,6 +24,9 @@ class Journal implements DurableStateMachine<String, String> {
   StatePosition position = StatePosition.NONE;
   private String open = "";
 
+  /** The index of the last command that {@code apply} has received. */
+  volatile long begun;
+
   private void call(String name) {
     calls.add(name);
     onCall.accept(name);
@@ -31,6 +34,7 @@ class Journal implements DurableStateMachine<String, String> {
 
   @Override
   public String apply(Entry<String> entry) {
+    begun = entry.index();
     call(entry.command());
     open += entry.command();
     return committed + open;
