@@ -36,6 +36,10 @@ final class NewCommandCheck {
   private final ReleasePair releasePair;
   private final Replay replay;
   private final Results results;
+
+  /** The name of what makes a new command wait for its version. */
+  private final String guard;
+
   private Place place;
   private int restarts;
 
@@ -46,6 +50,7 @@ final class NewCommandCheck {
     this.releasePair = releasePair;
     this.replay = replay;
     this.results = results;
+    this.guard = releasePair.next.traits().isTyped() ? "mark @Since" : "check of entry.version()";
     this.place = releasePair.place();
   }
 
@@ -74,7 +79,7 @@ final class NewCommandCheck {
     }
     int latest = releasePair.next.version();
     if (latest > releasePair.old.version() && samples.isEmpty() && untested.isEmpty()) {
-      results.note("No sample of a new command was given, so the check of entry.version() for new"
+      results.note("No sample of a new command was given, so the " + guard + " for new"
           + " commands was not tested.");
     }
     place = new Place(place.index(), place.term(), latest);
@@ -94,7 +99,7 @@ final class NewCommandCheck {
     if (!untested.isEmpty()) {
       results.note("The rehearsal could not make up a valid command with the new "
           + String.join(", ", untested)
-          + ". Only a sample of yours tests its check of entry.version().");
+          + ". Only a sample of yours tests its " + guard + ".");
     }
     return samples.stream().map(Sample::command).toList();
   }
@@ -132,14 +137,14 @@ final class NewCommandCheck {
     } else if (!old.agreesWith(next)) {
       add(
           sample,
-          "the releases disagree on this sample, because the check of entry.version() is missing."
-              + " Let apply() throw for the command until the version has risen. Otherwise one early"
+          "the releases disagree on this sample, because the " + guard + " is missing."
+              + " With it, the command fails until the version has risen. Without it, one early"
               + " command can stop all servers with the old release.");
     } else if (next.hasFailed() && next.digest() != digest) {
       add(
           sample,
-          "the new release changes the state before it refuses this sample. Check"
-              + " entry.version() first.");
+          "the new release changes the state before it refuses this sample. The " + guard
+              + " must come first.");
     } else if (next.hasFailed()) {
       return true;
     } else if (states == Likeness.DIFFERENT) {
@@ -147,7 +152,7 @@ final class NewCommandCheck {
           problem(
                   sample,
                   "the releases have the same result but different states after this sample, because"
-                      + " the check of entry.version() is missing.")
+                      + " the " + guard + " is missing.")
               .and(new SnapshotComparison(releasePair, () -> place).firstDifference())
               .and(
                   "Let apply() treat the command as the old release does until the version has risen."));
@@ -226,7 +231,7 @@ final class NewCommandCheck {
             command.place(),
             command.time(),
             "this command has failed in the cluster, and the releases disagree if it is sent"
-                + " again. Keep the old behaviour until entry.version() has risen.",
+                + " again. " + releasePair.keepAdvice(),
             releasePair.evidence(0, releasePair.old, releasePair.next, Slot.MAIN)));
         return false;
       }

@@ -30,6 +30,9 @@ public final class RehearsalProblem {
   /** A new command does not wait for its version. */
   public static final String NEW_COMMAND = "new-command";
 
+  /** The new release lacks a command, or a part of one, that remote clients can still send. */
+  public static final String REMOVED_COMMAND = "removed-command";
+
   /**
    * The new release cannot encode a command of the log, or encodes it so that the old release
    * cannot decode it, decodes another command, or does not recognise a retry with its idempotency

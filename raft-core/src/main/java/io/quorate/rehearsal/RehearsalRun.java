@@ -116,6 +116,7 @@ record RehearsalRun(ReleasePair releasePair, Results results, Plan plan) {
     } else if (difference == null) {
       requireCommands();
       samples = new NewCommandCheck(releasePair, replay, results).run(plan.samples());
+      new RemovedCommandCheck(releasePair, results).run();
     }
     replay.addProblems(difference);
     return samples;

@@ -35,7 +35,8 @@ import java.util.stream.Stream;
  *       constant that only the new release has, it creates a command with a value such as 1 or
  *       {@code "a"}. It does so for records, but not for the elements of a collection. If it cannot
  *       create a sample, or the new release refuses the sample, the report has a note. Give your
- *       own sample with {@code --new-command} in that case.
+ *       own sample with {@code --new-command} in that case. It makes up samples of the parts that
+ *       only the old release has in the same way, and reports those that {@code validate} accepts.
  *   <li>The rehearsal ignores the fields of a result that are null, 0, false or empty. So it
  *       reports a new field only once that field has another value, and it does not report a change
  *       from null to 0.

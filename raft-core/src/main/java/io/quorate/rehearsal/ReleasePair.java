@@ -110,6 +110,13 @@ final class ReleasePair {
     return stream.time();
   }
 
+  /** Returns the advice for a release that treats an old command differently. */
+  String keepAdvice() {
+    return next.traits().isTyped()
+        ? "Mark what is new with @Since, and keep the old behaviour until context.version() has risen."
+        : "Keep the old behaviour until entry.version() has risen.";
+  }
+
   /** Returns whether one of the releases has ever run a timer. */
   boolean hasRunTimers() {
     return hasRunTimers;

@@ -21,7 +21,6 @@ final class Replay {
   private static final String BY_DIGESTS = "the digests differ after this entry.";
   private static final String BY_SNAPSHOTS = "the snapshots have different states after this"
       + " entry. Either a snapshot lacks a part of the state, or apply() is the cause.";
-  private static final String KEEP = "Keep the old behaviour until entry.version() has risen.";
   private static final String ACCEPTANCE = "To change it on purpose, raise digestVersion in"
       + " RaftConfig, and rehearse with acceptNewDigest() or --accept-new-digest.";
 
@@ -272,7 +271,8 @@ final class Replay {
     if (failure != null) {
       String cause = "the old release cannot restore the state of the new one after this entry: "
           + failure + ".";
-      return (path == null ? stateProblem(cause) : stateProblem(path).and(cause)).and(KEEP);
+      return (path == null ? stateProblem(cause) : stateProblem(path).and(cause))
+          .and(releasePair.keepAdvice());
     }
     Likeness likeness = fault.equals(BY_DIGESTS) ? snapshots.compare() : Likeness.DIFFERENT;
     if (likeness == Likeness.SAME && !releasePair.isTwice) {
@@ -316,7 +316,7 @@ final class Replay {
     return releasePair.isTwice
         ? "The code is not deterministic: look for clocks, random numbers and the order of hash"
             + " tables."
-        : KEEP + " If the code is unchanged, it is not deterministic.";
+        : releasePair.keepAdvice() + " If the code is unchanged, it is not deterministic.";
   }
 
   /** Returns the advice for two different results that were compared by their fields. */

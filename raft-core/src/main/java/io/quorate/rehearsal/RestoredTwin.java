@@ -131,8 +131,11 @@ final class RestoredTwin {
     if (slot == Slot.OWN || releasePair.isTwice) {
       return "";
     }
+    String repair = releasePair.next.traits().isTyped()
+        ? releasePair.keepAdvice()
+        : "Write a new format only when position.version() has risen.";
     return reader.equals(releasePair.old)
-        ? " So there is no rollback. Write a new format only when position.version() has risen."
+        ? " So there is no rollback. " + repair
         : " The new release must read the old format too.";
   }
 

@@ -4,6 +4,7 @@ package io.quorate.rehearsal.driver;
 import static java.util.Objects.requireNonNull;
 
 import io.quorate.Codec;
+import io.quorate.model.Bytes;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The commands that the replicas apply next, and the texts of their outcomes. */
@@ -111,7 +113,7 @@ final class Batch {
     // The text is made at once, because later commands may change the result.
     ValueText writer = starterCommands == null ? new ValueText() : ValueText.omittingUnusedFields();
     String text = writer.of(result);
-    described.add(writer.hasOmitted() ? new ValueText().of(result) : text);
+    described.add(writer.hasOmitted() || result instanceof Bytes ? ValueText.shown(result) : text);
     if (results != null && result != null) {
       try {
         return new Outcome(Outcome.Kind.APPLIED, hash(writer.of(results.encode(result))));
@@ -148,6 +150,16 @@ final class Batch {
     out.writeInt(variants.size());
     for (Variant variant : variants) {
       variant.writeTo(out);
+    }
+  }
+
+  /** Returns whether this release decodes a command, and the check does not throw. */
+  boolean passes(Bytes command, Consumer<Object> check) {
+    try {
+      check.accept(codec.decode(command));
+      return true;
+    } catch (Throwable e) {
+      return false;
     }
   }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.rehearsal.driver;
 
+import static io.quorate.rehearsal.driver.LoggedCommand.readBytes;
 import static java.util.Objects.requireNonNull;
 
 import io.quorate.Codec;
@@ -112,6 +113,13 @@ public final class Driver {
         MethodHandleProxies.asInterfaceInstance(Supplier.class, getter).get());
   }
 
+  /** Reads a field for which the API of a typed service has no getter. */
+  private static Object read(Object target, String name) throws ReflectiveOperationException {
+    var field = target.getClass().getDeclaredField(name);
+    field.setAccessible(true);
+    return field.get(target);
+  }
+
   /**
    * Takes the socket, the file of the {@link Pulse}, a number of identity hashes to draw, and the
    * temporary directory of the rehearsal.
@@ -193,7 +201,14 @@ public final class Driver {
 
   private void answer(Request request, Slot slot, DataInput in, DataOutput out) throws Exception {
     switch (request) {
-      case START -> out.writeInt(replica(slot).version());
+      case START -> {
+        Object machine = replica(slot).machine();
+        boolean isTyped = machine.getClass().getName().equals(TYPED);
+        out.writeInt(replica(slot).version());
+        out.writeBoolean(isTyped);
+        out.writeBoolean(isTyped
+            && (Boolean) read(read(read(machine, "service"), "settings"), "hasClients"));
+      }
       case OPEN -> open(slot);
       case RESTORE ->
         out.writeUTF(restore(slot, Path.of(in.readUTF()), in.readLong(), Place.read(in)));
@@ -210,6 +225,10 @@ public final class Driver {
       case RECODE -> batch.recode(out);
       case READ -> batch.read(in, out);
       case VARIANTS -> batch.listVariants(out);
+      case DECODE -> out.writeBoolean(batch.passes(readBytes(in), command -> {}));
+      case VALIDATE ->
+        out.writeBoolean(
+            batch.passes(readBytes(in), c -> replica(slot).machine().validate(c)));
       case CLOSE -> close(slot);
     }
   }

@@ -42,7 +42,7 @@ public record LoggedCommand(
         Place.read(in), in.readLong(), readBytes(in), in.readBoolean(), in.readBoolean());
   }
 
-  static void writeBytes(Bytes bytes, DataOutput out) throws IOException {
+  public static void writeBytes(Bytes bytes, DataOutput out) throws IOException {
     out.writeInt(bytes.size());
     out.write(bytes.toByteArray());
   }

@@ -69,7 +69,7 @@ final class Replica {
     return DURABLE != null && DURABLE.isAssignableFrom(type);
   }
 
-  Object machine() {
+  StateMachine<Object, Object> machine() {
     return machine;
   }
 

@@ -8,7 +8,7 @@ package io.quorate.rehearsal.driver;
 public enum Request {
   /**
    * Takes the cluster and the names of the state machine and the codecs, which may be empty.
-   * Returns the version.
+   * Returns the version, whether the service is typed, and whether it then has remote clients.
    */
   START,
   /** Replaces the state machine of the slot by an empty one. */
@@ -31,6 +31,10 @@ public enum Request {
   READ,
   /** Returns the variants of the commands, or none if the codec is named. */
   VARIANTS,
+  /** Takes the bytes of a command. Returns whether the release can decode them. */
+  DECODE,
+  /** Takes the bytes of a command. Returns whether {@code validate} accepts it. */
+  VALIDATE,
   /** Closes the state machine of the slot. */
   CLOSE
 }

@@ -36,6 +36,10 @@ final class ValueText {
   /** The end of what {@code Object.toString} returns, which differs between JVMs. */
   private static final Pattern IDENTITY = Pattern.compile("(?<=[\\w;$])@[0-9a-f]{4,8}(?![\\w.])");
 
+  /** What looks like JSON, or like a refusal or a lost result of a typed command. */
+  private static final Pattern JSON =
+      Pattern.compile("[\\[{\"!][^\\x00-\\x08\\uFFFD]*|-?\\d[\\d.eE+-]*|true|false|null|\\?");
+
   /** The fields that a message of protobuf fills when it is serialised, hashed or unpacked. */
   private static final Pattern CACHE = Pattern.compile(
       "memoized(Size|SerializedSize|HashCode|IsInitialized)|\\w+MemoizedSerializedSize"
@@ -122,8 +126,16 @@ final class ValueText {
   /** Returns the text of a command, as its own {@code toString} gives it if that is of use. */
   static String ofCommand(@Nullable Object command) {
     return command == null || command instanceof Bytes || !HAS_TO_STRING.get(command.getClass())
-        ? new ValueText().of(command)
+        ? shown(command)
         : command.toString();
+  }
+
+  /** Returns the text of a value for people, who read bytes of JSON as JSON. */
+  static String shown(@Nullable Object value) {
+    String text = value instanceof Bytes bytes ? bytes.toUtf8() : "";
+    return JSON.matcher(text).matches()
+        ? text.replaceFirst("^!", "refused: ")
+        : new ValueText().of(value);
   }
 
   /** Returns whether the texts so far show the whole values. */

@@ -209,7 +209,8 @@ final class ChildJvm implements AutoCloseable {
       case DIGEST -> "in digest()";
       case LOAD, APPLY -> "while it applies the entry";
       case DESCRIBE -> "while it describes a command";
-      case RECODE, READ, VARIANTS -> "in its codec";
+      case RECODE, READ, VARIANTS, DECODE -> "in its codec";
+      case VALIDATE -> "in validate()";
       case CLOSE -> "while it closes its state machine";
     };
   }

@@ -31,20 +31,23 @@ public final class RunningRelease implements AutoCloseable {
   /** A reading of recoded bytes, with the text of the exception or of the other command. */
   public record Read(Recoded.Reading reading, String detail) {}
 
+  /** What a release tells at its start. Only a typed service is known to have remote clients. */
+  public record Traits(int version, boolean isTyped, boolean hasClients) {}
+
   private final String name;
   private final Duration stallTimeout;
-  private final int version;
+  private final Traits traits;
   private final boolean hasResultCodec;
   private ChildJvm jvm;
   private int batchSize;
 
   private RunningRelease(
-      String name, ChildJvm jvm, Duration stallTimeout, int version, boolean hasResultCodec) {
+      String name, ChildJvm jvm, Duration stallTimeout, Traits traits, boolean hasResultCodec) {
     this.hasResultCodec = hasResultCodec;
     this.name = name;
     this.jvm = jvm;
     this.stallTimeout = stallTimeout;
-    this.version = version;
+    this.traits = traits;
   }
 
   /**
@@ -71,9 +74,11 @@ public final class RunningRelease implements AutoCloseable {
           out.writeUTF(each);
         }
       };
-      int version = jvm.call(Request.START, Slot.MAIN, stallTimeout, arguments, in -> in.readInt());
+      ChildJvm.Reader<Traits> answer =
+          in -> new Traits(in.readInt(), in.readBoolean(), in.readBoolean());
+      Traits traits = jvm.call(Request.START, Slot.MAIN, stallTimeout, arguments, answer);
       return new RunningRelease(
-          name, jvm, stallTimeout, version, !launch.resultCodec().isEmpty());
+          name, jvm, stallTimeout, traits, !launch.resultCodec().isEmpty());
     } catch (IOException | IllegalArgumentException e) {
       if (jvm != null) {
         jvm.close();
@@ -95,7 +100,11 @@ public final class RunningRelease implements AutoCloseable {
 
   /** Returns the latest version of the commands that the release supports. */
   public int version() {
-    return version;
+    return traits.version();
+  }
+
+  public Traits traits() {
+    return traits;
   }
 
   public boolean hasResultCodec() {
@@ -192,6 +201,12 @@ public final class RunningRelease implements AutoCloseable {
         stallTimeout,
         out -> {},
         in -> list(in, in.readInt(), Variant::read));
+  }
+
+  /** Tries a sample with {@link Request#DECODE} or {@link Request#VALIDATE}. */
+  public boolean passes(Request check, Variant variant) throws IOException {
+    ChildJvm.Writer sample = out -> LoggedCommand.writeBytes(variant.sample(), out);
+    return jvm.call(check, Slot.MAIN, stallTimeout, sample, in -> in.readBoolean());
   }
 
   private static <T> List<T> list(DataInputStream in, int size, ChildJvm.Reader<T> element)

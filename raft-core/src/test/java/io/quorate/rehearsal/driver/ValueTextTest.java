@@ -38,6 +38,16 @@ class ValueTextTest {
   }
 
   @Test
+  void bytesOfJsonAreShownAsJson() {
+    for (String json : List.of("{\"a\":\"ä\"}", "[1]", "\"a\"", "-1.5", "false", "null")) {
+      assertThat(ValueText.shown(Bytes.utf8(json))).isEqualTo(json);
+      assertThat(ValueText.ofCommand(Bytes.utf8(json))).isEqualTo(json);
+    }
+    assertThat(ValueText.shown(Bytes.utf8("!sold out"))).isEqualTo("refused: sold out");
+    assertThat(ValueText.shown(Bytes.wrap(new byte[] {'{', -1}))).isEqualTo("0x7bff");
+  }
+
+  @Test
   void equalValuesHaveEqualTexts() {
     ValueText text = new ValueText();
     Plain cycle = new Plain();
