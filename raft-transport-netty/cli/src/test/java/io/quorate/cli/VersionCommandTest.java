@@ -45,6 +45,7 @@ class VersionCommandTest {
       Run raised = servers.run("version", "2");
       assertThat(raised.out()).containsPattern("n3 +2").contains("The commands have version 2.");
       assertThat(raised.code()).isZero();
+      assertThat(servers.run("version", "2", "--yes").code()).isZero();
       servers.settle();
       assertThat(servers.run("status").out()).contains("The commands have version 2.");
       assertThat(servers.run("version", "--json").out())

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The command {@code version}. */
@@ -27,6 +28,11 @@ public final class VersionCommand extends ClusterCommand {
       paramLabel = "N",
       description = "New version. All members must support it, and there is no way back.")
   private @Nullable Integer version;
+
+  /** Scripts pass it to every command that cannot be undone, and others rely on no question. */
+  @Option(names = "--yes", description = "Has no effect, because this command never asks.")
+  @SuppressWarnings("UnusedVariable")
+  private boolean yes;
 
   @Override
   protected OnlyGroup onlyGroup() {
