@@ -21,14 +21,13 @@ record RemovedCommandCheck(ReleasePair releasePair, Results results) {
     List<String> removed = new ArrayList<>();
     for (Variant variant : releasePair.old.variants()) {
       // A part that has only another name in Java is still readable.
-      if (kept.contains(variant.name())
-          || removed.stream().anyMatch(outer -> variant.name().startsWith(outer + "."))
-          || releasePair.next.passes(Request.DECODE, variant)) {
-        continue;
-      } else if (variant.sample().size() == 0) {
+      boolean isGone = !kept.contains(variant.name())
+          && removed.stream().noneMatch(outer -> variant.name().startsWith(outer + "."))
+          && !releasePair.next.passes(Request.DECODE, variant);
+      if (isGone && variant.sample().size() == 0) {
         results.note("The new release lacks " + variant.name() + ", and the rehearsal could not"
             + " make up such a command. The old release must refuse it in validate().");
-      } else if (releasePair.old.passes(Request.VALIDATE, variant)) {
+      } else if (isGone && releasePair.old.passes(Request.VALIDATE, variant)) {
         removed.add(variant.name());
       }
     }
