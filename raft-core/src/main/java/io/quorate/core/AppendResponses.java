@@ -63,7 +63,7 @@ final class AppendResponses {
         state.self,
         request.from(),
         state.currentTerm,
-        request.session(),
+        state.sessionOfAnswer(request.term(), request.session()),
         request.round(),
         result,
         state.diskId,

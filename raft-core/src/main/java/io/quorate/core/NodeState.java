@@ -313,6 +313,15 @@ final class NodeState implements ElectionTimer.Server {
     return lastReplicationId;
   }
 
+  /**
+   * Returns the session for the answer to a request, or 0 for a request of an earlier term. Its
+   * sender may have restarted and lead the current term, in which it uses the same sessions and
+   * rounds again. The answer would then confirm reads that begin later (Q3, R8).
+   */
+  long sessionOfAnswer(long termOfRequest, long session) {
+    return termOfRequest == currentTerm ? session : 0;
+  }
+
   /** Enters a later term. This server has not voted in it yet. */
   void enterTerm(long term) {
     if (term <= currentTerm) {

@@ -90,7 +90,7 @@ final class SnapshotRules {
         state.self,
         request.from(),
         state.currentTerm,
-        request.session(),
+        state.sessionOfAnswer(request.term(), request.session()),
         matchIndex,
         state.diskId);
   }

@@ -8,7 +8,7 @@ import io.quorate.model.NodeId;
 /**
  * The answer to an {@link AppendEntries}.
  *
- * @param session session in the request
+ * @param session session in the request, or 0 if that has an earlier term
  * @param round round in the request
  * @param result acceptance with an index, or refusal with a hint
  * @param diskId id of the sender's disk, 0 if it has none

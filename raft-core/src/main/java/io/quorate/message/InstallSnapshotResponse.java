@@ -7,7 +7,7 @@ import io.quorate.model.NodeId;
 /**
  * The answer to an {@link InstallSnapshot}.
  *
- * @param session session in the request
+ * @param session session in the request, or 0 if that has an earlier term
  * @param matchIndex index up to which the sender has stored the leader's log. This is at least the
  *     index of the snapshot, or 0 if the request is from an earlier term.
  * @param diskId id of the sender's disk, 0 if it has none
