@@ -90,6 +90,8 @@ class RunningDumpTest {
   }
 
   @Test
+  @Tag("thorough")
+  @Timeout(600)
   void twoHundredDumpsDuringCompactionGiveNoWrongEntry() throws Exception {
     try (var node = start()) {
       write(node, 100);

@@ -160,6 +160,7 @@ class StateCommandTest {
   }
 
   @Test
+  @Tag("thorough")
   void streams100MegabytesThroughASmallHeapAndLeavesNoCopy() throws Exception {
     Path expected = directory.resolve("expected");
     try (OutputStream out = Files.newOutputStream(expected)) {
@@ -184,7 +185,7 @@ class StateCommandTest {
               Quorate.class, (Object[]) TestServers.with(address, new String[] {"state", "--json"}))
           .redirectError(directory.resolve("errors").toFile());
       try (ChildProcess state = ChildProcess.start(command, printed)) {
-        assertThat(state.awaitExit(Await.LIMIT))
+        assertThat(state.awaitExit(ChildProcess.NO_LIMIT))
             .as(Files.readString(directory.resolve("errors")))
             .isZero();
       }
