@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>a check in {@code apply}, because earlier releases would apply other commands, which would
- *       end the rollback
+ *       prevent a downgrade
  *   <li>an extension message with the predecessors, because there would be no order on a transport
  *       without extensions, or until a follower has learned the features of its leader
  *   <li>one message in flight, because a forwarded command would wait up to a round trip longer

@@ -15,13 +15,17 @@ import com.fasterxml.jackson.databind.ser.std.StdKeySerializers;
 final class MapKeys extends BeanSerializerModifier {
   private static final long serialVersionUID = 1;
 
+  static final String REPAIR = "Use a string as the key, or nested maps. Or give the class a method"
+      + " with @JsonValue that returns a String, and a static method with @JsonCreator that takes"
+      + " this String.";
+
   @Override
   public JsonSerializer<?> modifyKeySerializer(
       SerializationConfig config, JavaType type, BeanDescription bean, JsonSerializer<?> writer) {
     String name = type.getRawClass().getName();
     if (writer instanceof StdKeySerializers.Default && !name.startsWith("java.")) {
       throw new IllegalArgumentException(
-          name + " needs a @JsonValue, or JSON cannot restore it as the key of a map");
+          name + " needs a @JsonValue, or JSON cannot restore it as the key of a map. " + REPAIR);
     }
     return writer;
   }

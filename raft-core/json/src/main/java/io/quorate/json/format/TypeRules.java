@@ -40,9 +40,7 @@ final class TypeRules {
     if (type.isAbstract() && !type.isArrayType() && !JdkValues.isOfJdk(type.getRawClass())) {
       return "JSON cannot create a " + nameOf(type) + ". Declare a List, a Set or a Map.";
     } else if (type.isMapLikeType() && !isKey(sorted)) {
-      return nameOf(sorted) + " cannot be the key of a map. Use a string as the key, or nested"
-          + " maps. Or give the class a method with @JsonValue that returns a String, and a static"
-          + " method with @JsonCreator that takes this String.";
+      return nameOf(sorted) + " cannot be the key of a map. " + MapKeys.REPAIR;
     }
     return isSorted(type)
             && !sorted.isAbstract()

@@ -34,7 +34,7 @@ public final class StateMachineCheck<C, R> {
   private static final int PROBES_ON_DISK = 8;
 
   private static final String DETERMINISM =
-      "apply must not depend on a clock, random numbers or anything else outside the entry and the state; use Entry.time(), or context.time() in a typed command.";
+      "apply must not depend on a clock, random numbers, a static field or anything else outside the entry and the state; use Entry.time(), or context.time() in a typed command.";
   private static final String COMPLETENESS =
       "snapshot must write each field, and restore must read it.";
   private static final String NO_STATE =
