@@ -9,6 +9,7 @@ import io.quorate.OutcomeUnknownException;
 import io.quorate.OverloadedException;
 import io.quorate.ReadTimeoutException;
 import io.quorate.UnavailableException;
+import io.quorate.json.RefusedException;
 import io.quorate.structures.LimitExceededException;
 import io.quorate.structures.LockOwnershipLostException;
 import java.util.Locale;
@@ -22,6 +23,7 @@ enum Problem {
       "The lock was lost",
       "Somebody else may hold it now, and writes with its token have no effect. Check the state"
           + " before you begin again."),
+  DECLINED(409, "The service has refused the request", "It has given no reason."),
   APPLIED(
       410,
       "The request was applied",
@@ -62,6 +64,9 @@ enum Problem {
       Problem lost = unknown.equals(OutcomeUnknownException.ofRepeat()) ? APPLIED : HANDLED;
       return Optional.of(unknown.isHandled() ? lost : OUTCOME_UNKNOWN);
     }
+    if (failure instanceof RefusedException) {
+      return Optional.of(DECLINED);
+    }
     if (failure instanceof LockOwnershipLostException) {
       return Optional.of(LOCK_LOST);
     }
@@ -83,9 +88,13 @@ enum Problem {
   }
 
   /**
-   * Only an illegal argument tells its reason, because other messages are not meant for callers.
+   * Only an illegal argument and the refusal of a typed service tell their reason, because other
+   * messages are not meant for callers.
    */
   String detail(Throwable failure) {
+    if (failure instanceof RefusedException refusal && !refusal.reason().isBlank()) {
+      return refusal.reason();
+    }
     Throwable cause = failure.getCause();
     return this == REFUSED
             && cause instanceof IllegalArgumentException

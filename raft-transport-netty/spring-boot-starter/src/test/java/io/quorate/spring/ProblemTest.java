@@ -12,6 +12,13 @@ import io.quorate.Entry;
 import io.quorate.OverloadedException;
 import io.quorate.RaftNode;
 import io.quorate.StateMachine;
+import io.quorate.json.Caller;
+import io.quorate.json.CommandContext;
+import io.quorate.json.RefusedException;
+import io.quorate.json.TypedCommand;
+import io.quorate.json.TypedQuery;
+import io.quorate.json.TypedService;
+import io.quorate.json.TypedStateMachine;
 import io.quorate.model.Bytes;
 import io.quorate.structures.Structures;
 import java.net.http.HttpResponse;
@@ -78,6 +85,50 @@ class ProblemTest {
     CompletableFuture<String> overloaded() {
       return CompletableFuture.failedFuture(new OverloadedException("secret of the server"));
     }
+  }
+
+  static final class Shelf {
+    long units;
+
+    @Bean
+    static TypedStateMachine<Shelf> machine() {
+      return TypedService.of(Shelf::new, Command.class, Question.class).newStateMachine();
+    }
+  }
+
+  sealed interface Command extends TypedCommand<Shelf, Long> {}
+
+  sealed interface Question extends TypedQuery<Shelf, Long> {}
+
+  record Sell(String reason) implements Command {
+    @Override
+    public Long apply(Shelf shelf, CommandContext context) {
+      throw new RefusedException(reason);
+    }
+  }
+
+  record Units() implements Question {
+    @Override
+    public Long answer(Shelf shelf) {
+      return shelf.units;
+    }
+  }
+
+  @RestController
+  record Shop(Caller<Shelf> shelf) {
+    @GetMapping("/sell")
+    long sell(@RequestParam String reason) {
+      return shelf.call(new Sell(reason)).join();
+    }
+  }
+
+  @Test
+  void aTypedRefusalIsAConflictWithItsReason() throws Exception {
+    var app = applications.start(List.of(Applications.Web.class, Shelf.class, Shop.class));
+    var answer = get(app, "/sell?reason=sold%20%22out%22");
+    assertThat(detail(answer, 409, "declined")).isEqualTo("sold \"out\"");
+    assertThat(answer.body()).doesNotContain("no effect");
+    assertThat(detail(get(app, "/sell?reason="), 409, "declined")).contains("no reason");
   }
 
   private static String detail(HttpResponse<String> answer, int status, String type)
