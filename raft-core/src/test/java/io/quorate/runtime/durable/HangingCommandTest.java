@@ -14,7 +14,6 @@ import io.quorate.model.NodeId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -70,9 +69,10 @@ class HangingCommandTest {
         end.join();
       }
     };
-    var unused = node.propose("first").join();
-    Collections.nCopies(30, "innocent").forEach(node::propose);
-    List.of("endless", "later").forEach(node::propose);
+    node.propose("first").join();
+    for (int i = 0; i < 40; i++) {
+      var unused = node.propose(i == 30 ? "endless" : "innocent");
+    }
     hangs.join();
     long endless = journal.begun;
 
