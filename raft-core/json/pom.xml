@@ -65,5 +65,31 @@
       <version>9.10.1</version>
       <scope>test</scope>
     </dependency>
+    <!-- Applications keep the collections of these two libraries in their states. -->
+    <dependency>
+      <groupId>com.google.guava</groupId>
+      <artifactId>guava</artifactId>
+      <version>33.7.2-jre</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.jetbrains.kotlin</groupId>
+      <artifactId>kotlin-stdlib</artifactId>
+      <version>1.9.25</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- The tests store a java.sql.Timestamp, which is a subclass of Date. -->
+          <argLine>@{argLine} ${test.compiler} ${test.collector} ${test.jvm} ${jdk.test.args} --add-reads io.quorate.json=java.sql</argLine>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -169,10 +169,6 @@ final class StoredTypes {
       super(empty);
     }
 
-    Machine(S empty, JsonSharing sharing) {
-      super(empty, sharing);
-    }
-
     @Override
     public Long apply(Entry<Long> entry) {
       return 0L;

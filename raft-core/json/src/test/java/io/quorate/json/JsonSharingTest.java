@@ -1,18 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.spring;
+package io.quorate.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.Codec;
-import io.quorate.spring.SharedStates.Data;
-import io.quorate.spring.SharedStates.Maybe;
-import io.quorate.spring.SharedStates.Part;
-import io.quorate.spring.SharedStates.Row;
-import io.quorate.spring.SharedStates.Verdict;
-import io.quorate.spring.StoredTypes.Machine;
-import io.quorate.spring.json.CheckedSnapshots;
-import io.quorate.spring.json.StoredJson;
+import io.quorate.json.SharedStates.Data;
+import io.quorate.json.SharedStates.Maybe;
+import io.quorate.json.SharedStates.Part;
+import io.quorate.json.SharedStates.Row;
+import io.quorate.json.SharedStates.Verdict;
+import io.quorate.json.format.CheckedSnapshots;
+import io.quorate.json.format.StoredJson;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,13 +23,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
-import org.springframework.core.ResolvableType;
 
 /** Shared values are stored with a warning, and other sharing is refused. */
 class JsonSharingTest {
   private static final int SEEDS = Integer.getInteger("json.seeds", 300);
 
-  private final StoredJson<Part> json = new StoredJson<>(ResolvableType.forClass(Part.class));
+  private final StoredJson<Part> json = StoredJson.of(Part.class);
   private final Codec<Part> codec = json.codec();
 
   @Test
@@ -53,7 +51,7 @@ class JsonSharingTest {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     List<String> warnings;
     try {
-      warnings = Warnings.during(JsonStateMachine.class, () -> {
+      warnings = Log.warningsOf(JsonStateMachine.class, () -> {
         try {
           new CheckedSnapshots<>(json, sharing, "Machine").capture(state, true).writeTo(out);
         } catch (IOException e) {

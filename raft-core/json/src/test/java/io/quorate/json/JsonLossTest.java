@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.spring;
+package io.quorate.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -24,8 +24,6 @@ import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.LinkedListMultimap;
 import io.quorate.Codec;
 import io.quorate.model.Bytes;
-import io.quorate.spring.StoredTypes.Color;
-import io.quorate.spring.StoredTypes.Machine;
 import java.io.File;
 import java.io.IOException;
 import java.io.ObjectOutputStream;
@@ -47,7 +45,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.springframework.aop.framework.ProxyFactory;
 
 /** The JSON of a command loses no data in silence. */
 @SuppressWarnings({"serial", "JavaUtilDate", "UnusedVariable"})
@@ -332,24 +329,8 @@ class JsonLossTest {
   @ParameterizedTest
   @MethodSource("accepted")
   void acceptsWhatLosesNoData(Consumer<Command> change) {
-    assertThat(Warnings.during(JsonCodec.class, () -> CODEC.decode(CODEC.encode(command(change)))))
+    assertThat(Log.warningsOf(JsonCodec.class, () -> CODEC.decode(CODEC.encode(command(change)))))
         .isEmpty();
-  }
-
-  private static Payment proxyOf(Payment target) {
-    ProxyFactory factory = new ProxyFactory(target);
-    factory.setProxyTargetClass(true);
-    return (Payment) factory.getProxy();
-  }
-
-  @Test
-  void acceptsAProxyOnlyWithoutData() {
-    Codec<Payment> codec = JsonCodec.of(Payment.class);
-    Payment target = new Payment();
-    assertThat(codec.encode(proxyOf(target))).isEqualTo(codec.encode(target));
-    assertThatThrownBy(() -> codec.encode(proxyOf(new Refund()))).hasMessageContaining("Refund");
-    target.cents = 5;
-    assertThatThrownBy(() -> codec.encode(proxyOf(target))).hasMessageContaining("its target");
   }
 
   static Stream<Object> hiddenContents() {
@@ -401,12 +382,12 @@ class JsonLossTest {
   void warnsOnceOfAValueThatArrivesChangedUnlessTheCodecIsStrict(Consumer<Command> change) {
     Codec<Command> codec = JsonCodec.of(Command.class);
     Runnable encode = () -> codec.encode(command(change));
-    assertThat(Warnings.during(JsonCodec.class, encode))
+    assertThat(Log.warningsOf(JsonCodec.class, encode))
         .singleElement()
         .asString()
         .startsWith("JSON changes Command.")
         .doesNotContain("secret");
-    assertThat(Warnings.during(JsonCodec.class, encode)).isEmpty();
+    assertThat(Log.warningsOf(JsonCodec.class, encode)).isEmpty();
 
     Codec<Command> strict = JsonCodec.strict(Command.class);
     assertThatIllegalArgumentException().isThrownBy(() -> strict.encode(command(change)));

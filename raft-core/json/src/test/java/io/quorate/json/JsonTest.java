@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.spring;
+package io.quorate.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -40,7 +40,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.core.ResolvableType;
 
 class JsonTest {
   private static final Codec<Command> CODEC = JsonCodec.of(Command.class);
@@ -123,13 +122,6 @@ class JsonTest {
     assertThat(((Meet) CODEC.decode(CODEC.encode(meet))).modes())
         .isInstanceOf(LinkedHashSet.class)
         .containsExactly(Mode.SAFE, Mode.FAST);
-  }
-
-  @Test
-  void followsTypeArguments() {
-    Codec<List<Command>> codec =
-        JsonCodec.of(ResolvableType.forClassWithGenerics(List.class, Command.class));
-    assertThat(codec.decode(codec.encode(List.of(new Clear())))).containsExactly(new Clear());
   }
 
   sealed interface Ambiguous {

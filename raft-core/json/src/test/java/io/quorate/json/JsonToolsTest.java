@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.spring;
+package io.quorate.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.Codec;
 import io.quorate.Entry;
 import io.quorate.RaftNode;
-import io.quorate.fixtures.Await;
 import io.quorate.model.NodeId;
 import io.quorate.testing.Simulation;
 import io.quorate.testing.TestCluster;
@@ -21,16 +20,12 @@ import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The tools show a state that a snapshot cannot store at the command that makes it. */
 @Tag("slow")
 @Timeout(60)
 class JsonToolsTest {
   private static final String CAUSE = "a restore would change state.names: a java.util.HashSet";
-
-  @RegisterExtension
-  final Applications applications = new Applications();
 
   record Team(List<String> members) {}
 
@@ -100,7 +95,7 @@ class JsonToolsTest {
   @Test
   void aSharedValueFailsNoToolAndIsNoFinding() {
     try (var cluster = TestCluster.start(1, 1, Names::new, Codec.utf8())) {
-      List<String> warnings = Warnings.during(JsonStateMachine.class, () -> {
+      List<String> warnings = Log.warningsOf(JsonStateMachine.class, () -> {
         cluster.propose("share");
         cluster.propose("ann");
         cluster.settle();
@@ -161,17 +156,5 @@ class JsonToolsTest {
     assertThatThrownBy(
             Simulation.of(new Commands("spoil")).nodes(1).seeds(1, 1).run()::requireNoFailures)
         .hasMessageContainingAll("no snapshot is possible after entry", CAUSE);
-  }
-
-  @Test
-  @SuppressWarnings("unchecked")
-  void theServerForDevelopmentHasAFindingAtOnce() {
-    RaftNode<String, Integer> node =
-        applications.start(List.of(Names.class)).getBean(RaftNode.class);
-    node.propose("ann").join();
-    assertThat(hasFinding(node)).isFalse();
-    node.propose("spoil").join();
-    Await.until(node, () -> hasFinding(node));
-    assertThat(node.propose("ann").join().result()).isEqualTo(1);
   }
 }
