@@ -153,15 +153,22 @@ final class Fleet implements AutoCloseable {
     return child;
   }
 
-  static void await(BooleanSupplier condition, Supplier<String> problem)
+  private static void await(BooleanSupplier condition, Supplier<String> problem)
       throws InterruptedException {
+    if (!holdsInTime(condition)) {
+      throw new IllegalStateException("after " + TIMEOUT.toSeconds() + " s, " + problem.get());
+    }
+  }
+
+  static boolean holdsInTime(BooleanSupplier condition) throws InterruptedException {
     long end = System.nanoTime() + TIMEOUT.toNanos();
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() - end > 0) {
-        throw new IllegalStateException("after " + TIMEOUT.toSeconds() + " s, " + problem.get());
+        return false;
       }
       Thread.sleep(100);
     }
+    return true;
   }
 
   @Override

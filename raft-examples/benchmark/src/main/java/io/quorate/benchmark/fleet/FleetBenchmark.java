@@ -104,7 +104,7 @@ public final class FleetBenchmark {
   private Row runStage(String stage) throws IOException, InterruptedException {
     return switch (stage) {
       case "idle" -> idle();
-      case "settle" -> measure("settling", this::awaitFewConnections);
+      case "settle" -> settle();
       case "calm" -> measure("no fault", () -> {});
       case "quorum" -> measure("quorum loss", this::loseQuorum);
       case "restart" -> measure("rolling restart", this::restartInTurn);
@@ -126,12 +126,17 @@ public final class FleetBenchmark {
         Duration.ZERO);
   }
 
-  /** After faults that follow each other, a client keeps its connections for up to a minute. */
-  private void awaitFewConnections() throws InterruptedException {
-    Fleet.await(
+  /**
+   * Waits until each instance is back at one connection, or the time is up. After faults that
+   * follow each other, a client keeps its connections for up to a minute.
+   */
+  private Row settle() throws InterruptedException {
+    long begunAt = System.nanoTime();
+    Duration cpuBefore = fleet.serverCpu();
+    Fleet.holdsInTime(
         () -> connections.count().stream().mapToLong(Long::longValue).sum()
-            <= plan.instances + OTHER_CONNECTIONS,
-        () -> "the servers have " + connections.count() + " connections");
+            <= fleet.instances() + OTHER_CONNECTIONS);
+    return row("settling", begunAt, cpuBefore, Duration.ZERO);
   }
 
   private void loseQuorum() throws IOException, InterruptedException {
@@ -158,6 +163,10 @@ public final class FleetBenchmark {
     Duration untilCurrent = Duration.ofNanos(System.nanoTime() - endedAt);
     // A lease or a session that the fault has broken may expire only now.
     Thread.sleep(plan.lease.toMillis() * 5 / 4);
+    return row(stage, begunAt, cpuBefore, untilCurrent);
+  }
+
+  private Row row(String stage, long begunAt, Duration cpuBefore, Duration untilCurrent) {
     return new Row(
         stage,
         Duration.ofNanos(System.nanoTime() - begunAt),

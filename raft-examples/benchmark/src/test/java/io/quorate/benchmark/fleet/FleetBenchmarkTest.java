@@ -25,7 +25,6 @@ class FleetBenchmarkTest {
         Duration.ofSeconds(20),
         List.of("calm", "quorum", "restart", "settle"));
 
-    // The last stage throws unless the fleet gives up the connections that the faults have opened.
     FleetBenchmark.run("Quorate", plan, data, rows::add);
 
     assertThat(rows)
@@ -33,6 +32,9 @@ class FleetBenchmarkTest {
         .allSatisfy(row -> assertThat(row.peak())
             .isBetween(INSTANCES / 3L, (long) INSTANCES + FleetBenchmark.OTHER_CONNECTIONS));
     assertThat(rows).allMatch(row -> row.removals() == 0);
+    assertThat(rows.get(4).connections().stream().mapToLong(Long::longValue).sum())
+        .as("connections after the fleet has settled")
+        .isLessThanOrEqualTo(INSTANCES + FleetBenchmark.OTHER_CONNECTIONS);
     assertThat(data).isEmptyDirectory();
   }
 }
