@@ -31,6 +31,10 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>raft-json</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>raft-examples</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -35,7 +35,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 @Command(
     name = BenchmarkMain.NAME,
     sortOptions = false,
-    description = "Measures Quorate beside jgroups-raft, SOFAJRaft and ZooKeeper. It needs Linux.",
+    description = "Measures Quorate beside other Raft libraries and ZooKeeper. It needs Linux.",
     footer = {
       "The script builds first, unless the environment has NO_BUILD=1.",
       "The exit code is 1 if a request or a process failed, and 2 for wrong options."

@@ -50,13 +50,14 @@ final class Clusters implements AutoCloseable {
     }
   }
 
-  /** Stops all clusters and deletes their data, unless each is among these candidates. */
+  /** Stops the clusters of other candidates. All data is deleted when no cluster remains. */
   void keepOnly(List<Candidate> candidates) throws IOException {
-    if (!candidates.containsAll(running.keySet())) {
-      for (Cluster cluster : running.values()) {
+    for (Cluster cluster : running.values()) {
+      if (!candidates.contains(cluster.candidate())) {
         cluster.stop();
       }
-      running.clear();
+    }
+    if (running.keySet().retainAll(candidates) && running.isEmpty()) {
       launcher.close();
       launcher = new Launcher(options.directory(), options.jvmOptions());
     }

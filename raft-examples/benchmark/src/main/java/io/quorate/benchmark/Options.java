@@ -45,6 +45,12 @@ final class Options {
   private @Nullable Double warmUpSeconds;
 
   @Option(
+      names = "--rewarm",
+      paramLabel = "<seconds>",
+      description = "Longest warm-up of a cluster from the previous part (default: as --warm-up).")
+  private @Nullable Double rewarmSeconds;
+
+  @Option(
       names = "--in-flight",
       split = ",",
       paramLabel = "<number>",
@@ -82,8 +88,8 @@ final class Options {
   @Option(
       names = "--other-build",
       paramLabel = "<class path>",
-      description = "Classes of raft-core, raft-structures and raft-transport-netty from another"
-          + " build. Each candidate of Quorate also runs with them.")
+      description = "Classes of raft-core, raft-json, raft-structures and raft-transport-netty from"
+          + " another build. Each candidate of Quorate also runs with them.")
   private String otherBuild = "";
 
   @Option(
@@ -115,6 +121,9 @@ final class Options {
     require(
         warmUpSeconds == null || (warmUpSeconds >= 0 && warmUpSeconds <= 3600),
         "--warm-up must be from 0 to 3600, not " + warmUpSeconds);
+    require(
+        rewarmSeconds == null || (rewarmSeconds >= 0 && rewarmSeconds <= 3600),
+        "--rewarm must be from 0 to 3600, not " + rewarmSeconds);
     List<String> names = parts().stream()
         .flatMap(part -> part.candidates().stream().map(Candidate::name))
         .distinct()
@@ -175,6 +184,10 @@ final class Options {
 
   Duration warmUp(Part part) {
     return seconds(warmUpSeconds == null ? part.warmUpSeconds() : warmUpSeconds);
+  }
+
+  Duration rewarm(Part part) {
+    return rewarmSeconds == null ? warmUp(part) : seconds(rewarmSeconds);
   }
 
   private static Duration seconds(double seconds) {

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 enum Part {
   USUAL_TLS("The usual deployment with mutual TLS", 1, 160),
   USUAL_ZONES("The usual deployment with a round trip of 2 ms", 1, 160),
-  USUAL("The usual deployment without TLS", 1, 160),
+  USUAL("The usual deployment", 1, 160),
   OPEN("One group under open load", 1, 60),
   READS("Linearizable reads on the leader", 1, 60),
   GROUPS("100 groups", 1.5, 90),
@@ -58,12 +58,16 @@ enum Part {
       case USUAL_TLS -> besidePeers(Scenario.TLS);
       case USUAL_ZONES ->
         concat(
-            besidePeers(Scenario.ZONES, Library.JGROUPS_RAFT, Library.SOFA_JRAFT),
+            besidePeers(Scenario.ZONES, Library.JGROUPS_RAFT, Library.SOFA_JRAFT, Library.RATIS),
             List.of(Candidate.quorate("TLS", Scenario.ZONES_WITH_TLS)));
       case GROUPS -> besidePeers(Scenario.MANY_GROUPS);
-      case USUAL, OPEN -> besidePeers(Scenario.PLAIN, Library.JGROUPS_RAFT, Library.SOFA_JRAFT);
+      case USUAL ->
+        concat(besideAllPeers(Library.RATIS), List.of(Candidate.quorate("TLS", Scenario.TLS)));
+      case OPEN -> besideAllPeers(Library.RATIS_NETTY);
       case READS ->
-        concat(USUAL.candidates(), List.of(Candidate.quorate("lease", Scenario.LEASE_READS)));
+        concat(
+            besidePeers(Scenario.PLAIN, Library.JGROUPS_RAFT, Library.SOFA_JRAFT),
+            List.of(Candidate.quorate("lease", Scenario.LEASE_READS)));
       case BUSY_GROUPS -> besidePeers(Scenario.BUSY_GROUPS);
       case LONG_LINK -> besidePeers(Scenario.LONG_LINK);
       case STRUCTURES -> besidePeers(Scenario.STRUCTURES, Library.ZOOKEEPER);
@@ -71,8 +75,15 @@ enum Part {
         concat(
             besidePeers(Scenario.DATABASE, Library.SOFA_JRAFT),
             List.of(Candidate.quorate("copy", Scenario.PLAIN_COPY)));
-      case FAILOVER -> besidePeers(Scenario.FAILOVER, Library.JGROUPS_RAFT, Library.SOFA_JRAFT);
+      case FAILOVER ->
+        besidePeers(Scenario.FAILOVER, Library.JGROUPS_RAFT, Library.SOFA_JRAFT, Library.RATIS);
     };
+  }
+
+  private static List<Candidate> besideAllPeers(Library ratis) {
+    return concat(
+        besidePeers(Scenario.PLAIN, Library.JGROUPS_RAFT, Library.SOFA_JRAFT, Library.AERON, ratis),
+        List.of(Candidate.quorate("typed", Scenario.TYPED)));
   }
 
   private static List<Candidate> besidePeers(Scenario scenario, Library... peers) {

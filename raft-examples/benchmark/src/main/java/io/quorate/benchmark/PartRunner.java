@@ -88,10 +88,11 @@ final class PartRunner {
   }
 
   private void warmUp(Candidate candidate) throws IOException, InterruptedException {
+    Duration limit = clusters.isRunning(candidate) ? options.rewarm(part) : options.warmUp(part);
     Cluster cluster = clusters.get(candidate);
     cluster.beginTurn();
     note("warm-up of " + candidate.name() + ": "
-        + WarmUp.run(cluster, part.warmUpLoads(options), options.warmUp(part)));
+        + WarmUp.run(cluster, part.warmUpLoads(options), limit));
     cluster.endTurn();
   }
 

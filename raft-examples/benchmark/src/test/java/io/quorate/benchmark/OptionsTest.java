@@ -24,6 +24,7 @@ class OptionsTest {
         "--rounds 0 | --rounds must be from 1",
         "--slice NaN | --slice must be from",
         "--warm-up -1 | --warm-up must be from",
+        "--rewarm -1 | --rewarm must be from",
         "--in-flight 1,0 | --in-flight must be from 1",
         "--size 0 | --size must be from 1",
         "--offered 0 | --offered must be from 1",

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.benchmark.results.Metric;
 import io.quorate.benchmark.results.Results;
 import io.quorate.benchmark.results.Sample;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,11 +31,22 @@ class SmokeTest {
 
   @Test
   void measuresRequests() throws Exception {
-    assertThat(run("usual open reads structures --only Quorate,jgroups-raft,SOFAJRaft,ZooKeeper"))
-        .hasSize(19)
+    List<Path> buffers = sharedMemory();
+    assertThat(run("usual open reads structures"
+            + " --only Quorate,typed,jgroups-raft,SOFAJRaft,Aeron,Ratis,Ratis-Netty,ZooKeeper"))
+        .hasSize(31)
         .allMatch(sample -> sample.get(Metric.RATE) > 0)
         .anyMatch(sample -> sample.get(Metric.SYNC_RATE) > 0);
     assertThat(out.resolve("open.svg")).exists();
+    assertThat(sharedMemory()).isSubsetOf(buffers);
+  }
+
+  private static List<Path> sharedMemory() throws IOException {
+    try (Stream<Path> files = Files.list(Path.of("/dev/shm"))) {
+      return files
+          .filter(file -> file.toString().matches(".*/(aeron|quorate-bench)-.*"))
+          .toList();
+    }
   }
 
   @Test
@@ -47,8 +59,8 @@ class SmokeTest {
   @Test
   @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
   void measuresTheSameForThePeers() throws Exception {
-    assertThat(run("catch-up failover usual-zones --only jgroups-raft,SOFAJRaft,copy"))
-        .hasSize(10)
+    assertThat(run("catch-up failover usual-zones --only jgroups-raft,SOFAJRaft,Ratis,copy"))
+        .hasSize(14)
         .allMatch(SmokeTest::hasMainFigure);
   }
 

@@ -81,7 +81,8 @@ public final class Cluster {
   }
 
   private void reservePorts(int count) {
-    Stream.generate(LoopbackPorts::reserve)
+    Stream.generate(() ->
+            candidate.library() == Library.AERON ? UdpPorts.reserve() : LoopbackPorts.reserve())
         .limit((long) count * HostSettings.PORTS_OF_SERVER)
         .forEach(ports::add);
   }
@@ -152,6 +153,11 @@ public final class Cluster {
       pause = null;
       awaitQuiet();
     }
+    setResting(false);
+  }
+
+  private void setResting(boolean isResting) {
+    servers.forEach(server -> Steps.tell(server, host -> host.setResting(isResting)));
   }
 
   /** Returns the number of bytes that all links have carried. */
@@ -188,6 +194,7 @@ public final class Cluster {
    * next candidate. Returns false if the processes are still busy at the time limit.
    */
   public boolean endTurn() throws IOException, InterruptedException {
+    setResting(true);
     boolean isQuiet = awaitQuiet();
     if (new ProcessBuilder("sync", "-f", directory.toString())
             .inheritIO()

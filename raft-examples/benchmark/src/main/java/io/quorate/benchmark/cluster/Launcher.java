@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Starts the child JVMs of candidates. Its {@link Workspace} kills them, and deletes their data.
@@ -23,6 +24,9 @@ public final class Launcher implements AutoCloseable {
   private final List<ChildJvm<Host>> children = new ArrayList<>();
   private final Workspace workspace;
   private final List<String> jvmOptions;
+
+  /** The directory of Aeron's buffers, which would cause writes if they were on a disk. */
+  private @Nullable Workspace sharedMemory;
 
   /**
    * Creates a directory inside the parent.
@@ -64,6 +68,15 @@ public final class Launcher implements AutoCloseable {
       options.add("--add-opens=java.base/java.lang=ALL-UNNAMED");
       options.add("--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED");
     }
+    if (candidate.library() == Library.AERON) {
+      options.add("-Daeron.dir=" + sharedMemory().resolve("driver" + children.size()));
+      options.add("-Dagrona.disable.bounds.checks=true");
+      options.add("--add-opens=java.base/java.util.zip=ALL-UNNAMED");
+    }
+    if (candidate.library() == Library.RATIS) {
+      // gRPC prints a stack trace for each stream to a server that has ended.
+      options.add("-Djava.util.logging.config.file=/dev/null");
+    }
     if (candidate.scenario() == Scenario.DATABASE) {
       // By default, SOFAJRaft copies its whole buffer again for each KiB that it reads from a file.
       options.add("-Djraft.byte_buf.size=" + (1 << 20));
@@ -77,6 +90,13 @@ public final class Launcher implements AutoCloseable {
     workspace.start(() -> children.add(
         new ChildJvm<>(name, options, classPath(candidate), () -> new Host(settings))));
     return children.get(children.size() - 1);
+  }
+
+  private Path sharedMemory() throws IOException {
+    if (sharedMemory == null) {
+      sharedMemory = new Workspace(Path.of("/dev/shm"), workspace::close);
+    }
+    return sharedMemory.directory();
   }
 
   private static String classPath(Candidate candidate) {
@@ -94,5 +114,8 @@ public final class Launcher implements AutoCloseable {
   @Override
   public void close() {
     workspace.close();
+    if (sharedMemory != null) {
+      sharedMemory.close();
+    }
   }
 }

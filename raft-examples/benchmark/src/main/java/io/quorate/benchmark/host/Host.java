@@ -35,6 +35,9 @@ public final class Host implements AutoCloseable {
   private static Target startServer(HostSettings settings) throws Exception {
     boolean hasDatabase = settings.scenario().hasDatabase();
     int server = settings.server();
+    if (settings.scenario() == Scenario.TYPED) {
+      return new TypedServer(settings, server);
+    }
     return switch (settings.library()) {
       case QUORATE ->
         hasDatabase ? new QuorateDatabase(settings, server) : new QuorateServer(settings, server);
@@ -43,6 +46,8 @@ public final class Host implements AutoCloseable {
         hasDatabase
             ? new JRaftDatabase(settings, server)
             : new JRaftServer(settings, server, options -> {});
+      case AERON -> new AeronServer(settings, server);
+      case RATIS, RATIS_NETTY -> new RatisServer(settings, server);
       case ZOOKEEPER -> new ZooKeeperServer(settings, server);
     };
   }
@@ -72,6 +77,11 @@ public final class Host implements AutoCloseable {
   /** Prepares a round of the log cleaner. */
   public void prepare(Load load) {
     target.prepare(load);
+  }
+
+  /** See {@link Target#setResting}. */
+  public void setResting(boolean isResting) {
+    target.setResting(isResting);
   }
 
   public Background background() {

@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
  * The arguments of a {@link Host}.
  *
  * @param directory parent of the servers' directories
- * @param ports three ports for each server of the cluster
+ * @param ports five ports for each server of the cluster
  * @param server number of the server in this process, from 0, or {@link #CLIENT}
  */
 public record HostSettings(
     Library library, Scenario scenario, String directory, List<Integer> ports, int server)
     implements Serializable {
-  public static final int PORTS_OF_SERVER = 3;
+  public static final int PORTS_OF_SERVER = 5;
   public static final int CLIENT = -1;
 
   static final String CLUSTER = "bench";
@@ -62,6 +62,11 @@ public record HostSettings(
 
   String address(int server) {
     return LOOPBACK + ":" + port(server);
+  }
+
+  /** Returns the address of one of the server's ports, from 0. */
+  String address(int server, int port) {
+    return LOOPBACK + ":" + ports.get(PORTS_OF_SERVER * server + port);
   }
 
   /** Returns a text for each server of the cluster. */

@@ -5,8 +5,11 @@ package io.quorate.benchmark.host;
 public enum Library {
   QUORATE("Quorate"),
   JGROUPS_RAFT("jgroups-raft"),
-
   SOFA_JRAFT("SOFAJRaft"),
+  AERON("Aeron"),
+  RATIS("Ratis"),
+  /** Its transport is cheaper than gRPC, but serves few clients at once, and no follower's read. */
+  RATIS_NETTY("Ratis-Netty"),
   ZOOKEEPER("ZooKeeper");
 
   private final String title;

@@ -9,6 +9,8 @@ public enum Scenario {
   /** One group with the default settings. */
   PLAIN(1, 0),
   TLS(1, 0),
+  /** The state machine is a ledger with typed commands. */
+  TYPED(1, 0),
   /** The leader reads with a lease. */
   LEASE_READS(1, 0),
   /** The servers are as far apart as the zones of a region. */

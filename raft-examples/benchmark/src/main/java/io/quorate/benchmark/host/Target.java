@@ -19,6 +19,9 @@ interface Target {
   /** Prepares a round of the log cleaner, or a load on all servers. */
   default void prepare(Load load) {}
 
+  /** Tells a server that polls whether other clusters have their turns, and need the cores. */
+  default void setResting(boolean isResting) {}
+
   /** Starts a request. The future of a command completes when the command has been applied. */
   CompletableFuture<?> send(byte[] command);
 

@@ -20,7 +20,8 @@ public final class LatencyPlot {
   /** A candidate that reaches a smaller share of the offered rate is overloaded. */
   private static final double SUSTAINED = 0.9;
 
-  private static final List<String> COLORS = List.of("#1c64b0", "#d95f02", "#1b9e77", "#777777");
+  private static final List<String> COLORS =
+      List.of("#1c64b0", "#d95f02", "#1b9e77", "#777777", "#c51b7d", "#5e3c99");
 
   private final Svg svg;
   private final List<Comparison> loads;

@@ -19,9 +19,10 @@ public final class Report {
       - "256 B at 1000/s" is an open loop. Its latencies count from the time at which a command was due.
       - "3 x 16 threads" is a load of 16 threads on each server, which wait for their results.
       - "control" is a second cluster equal to the first candidate. Its ratio to that one shows the noise.
+      - "TLS", "typed" and "lease" are Quorate with mutual TLS, with a ledger of typed commands instead of the bytes, and with lease reads.
       - "CPU us" is the CPU time of servers and load generators for each request, in microseconds.
       - "syncs/s" counts the syncs of the three logs of Quorate together. "disk alone" shows what the disk does without a library.
-      - "HIT THE LIMIT": the JIT compiler was still busy when the warm-up ended, so the candidate may look too slow. Raise --warm-up.
+      - "HIT THE LIMIT": the JIT compiler was still busy when the warm-up ended, so the candidate may look too slow. Raise --warm-up or --rewarm.
       """;
 
   private static final List<Metric> ROWS = List.of(
