@@ -61,7 +61,7 @@ import org.jspecify.annotations.Nullable;
  * node.read(counter::value).thenAccept(System.out::println);
  * }</pre>
  *
- * <p>Guide: {@code docs/tutorial.md}.
+ * <p>Guide: {@code docs/quick-start.md}.
  *
  * <h2>Futures</h2>
  *

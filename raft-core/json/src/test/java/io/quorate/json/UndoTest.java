@@ -212,11 +212,11 @@ class UndoTest {
 
     static final AtomicReference<Consumer<Market>> CODE = new AtomicReference<>();
 
-    sealed interface Command extends TypedCommand<Market, Integer> {}
+    sealed interface Order extends TypedCommand<Market, Integer> {}
 
-    sealed interface Question extends TypedQuery<Market, String> {}
+    sealed interface Lookup extends TypedQuery<Market, String> {}
 
-    record Run(int step) implements Command {
+    record Act(int step) implements Order {
       @Override
       public Integer apply(Market market, CommandContext context) {
         if (step == 0) {
@@ -229,7 +229,7 @@ class UndoTest {
       }
     }
 
-    record Show() implements Question {
+    record Describe() implements Lookup {
       @Override
       public String answer(Market market) {
         return market.bids + " " + market.lists;
@@ -239,8 +239,8 @@ class UndoTest {
     static BareReplica<Market> after(Consumer<Market> setup, Consumer<Market> code) {
       CODE.set(code);
       var replica = new BareReplica<>(
-          TypedService.of(Market::new, Command.class, Question.class).withSetup(setup));
-      assertThat(replica.after(1).apply(new Run(0))).isPresent();
+          TypedService.of(Market::new, Order.class, Lookup.class).withSetup(setup));
+      assertThat(replica.after(1).apply(new Act(0))).isPresent();
       return replica;
     }
   }
@@ -253,15 +253,15 @@ class UndoTest {
       state.bids.put("tea", new TreeSet<>(Comparator.reverseOrder()));
       state.bids.get("tea").addAll(List.of(10, 99));
     });
-    assertThat(market.after(1).apply(new Market.Run(step))).isEmpty();
-    assertThat(market.ask(new Market.Show())).contains("tea=[99, 10]");
+    assertThat(market.after(1).apply(new Market.Act(step))).isEmpty();
+    assertThat(market.ask(new Market.Describe())).contains("tea=[99, 10]");
   }
 
   @Test
   void anObjectThatHalfACommandHasLeftInTwoPlacesIsUndone() {
     var market = Market.after(state -> {}, state -> state.lists.add(new ArrayList<>()));
-    assertThat(market.after(1).apply(new Market.Run(2))).isEmpty();
-    assertThat(market.ask(new Market.Show())).isEqualTo("\"{} [[]]\"");
+    assertThat(market.after(1).apply(new Market.Act(2))).isEmpty();
+    assertThat(market.ask(new Market.Describe())).isEqualTo("\"{} [[]]\"");
   }
 
   @Test
@@ -269,7 +269,7 @@ class UndoTest {
     List<Runnable> tasks = new ArrayList<>();
     var market =
         Market.after(state -> state.pool = tasks::add, state -> state.pool.execute(() -> {}));
-    assertThat(market.after(1).apply(new Market.Run(1))).isEmpty();
+    assertThat(market.after(1).apply(new Market.Act(1))).isEmpty();
     assertThat(tasks).hasSize(1);
   }
 
@@ -278,8 +278,8 @@ class UndoTest {
     Executor shared = Runnable::run;
     var market =
         Market.after(state -> state.pool = shared, state -> state.lists.add(new ArrayList<>()));
-    assertThat(market.after(1).apply(new Market.Run(2))).isEmpty();
-    assertThat(market.ask(new Market.Show())).isEqualTo("\"{} [[]]\"");
+    assertThat(market.after(1).apply(new Market.Act(2))).isEmpty();
+    assertThat(market.ask(new Market.Describe())).isEqualTo("\"{} [[]]\"");
   }
 
   @Test
@@ -306,11 +306,11 @@ class UndoTest {
     @JsonProperty
     void setBroken(int unused) {}
 
-    sealed interface Command extends TypedCommand<Unwritable, Integer> {}
+    sealed interface Change extends TypedCommand<Unwritable, Integer> {}
 
-    sealed interface Question extends TypedQuery<Unwritable, Integer> {}
+    sealed interface Ask extends TypedQuery<Unwritable, Integer> {}
 
-    record Pass() implements Command, Question {
+    record Pass() implements Change, Ask {
       @Override
       public Integer apply(Unwritable state, CommandContext context) {
         return 0;
@@ -327,7 +327,7 @@ class UndoTest {
   void anUnwritableStateIsTriedEverMoreRarely() {
     Unwritable.WRITES.set(-1);
     var replica = new BareReplica<>(
-        TypedService.of(Unwritable::new, Unwritable.Command.class, Unwritable.Question.class));
+        TypedService.of(Unwritable::new, Unwritable.Change.class, Unwritable.Ask.class));
     Unwritable.WRITES.set(0);
     for (int i = 0; i < 30_000; i++) {
       replica.after(1).apply(new Unwritable.Pass());

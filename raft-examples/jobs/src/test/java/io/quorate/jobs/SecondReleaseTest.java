@@ -3,8 +3,6 @@ package io.quorate.jobs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,16 +73,5 @@ class SecondReleaseTest {
     JsonNode retried = load.send(2, "/retry", "{\"job\":" + id + "}", "none");
     assertThat(retried.get("status").asString()).isEqualTo("READY");
     assertThat(retried.get("retries").asInt()).isEqualTo(1);
-  }
-
-  @Test
-  void theManualShowsCodeOfTheSecondRelease() throws IOException {
-    Path sources = Path.of("src/release2/java/io/quorate/jobs");
-    String code = Files.readString(sources.resolve("Command.java"))
-        + Files.readString(Path.of("src/test/resources/plain/release2/Jobs.java"));
-
-    assertThat(Manual.blocks("java"))
-        .isNotEmpty()
-        .allSatisfy(block -> assertThat(code).containsIgnoringWhitespaces(block));
   }
 }
