@@ -9,6 +9,8 @@ import io.quorate.text.Printable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Finds the records, fields and constants that only the old release has, and still accepts. No log
@@ -22,6 +24,7 @@ record RemovedCommandCheck(ReleasePair releasePair, Results results) {
     for (Variant variant : releasePair.old.variants()) {
       // A part that has only another name in Java is still readable.
       boolean isGone = !kept.contains(variant.name())
+          && !isBeyondNewRelease(variant)
           && removed.stream().noneMatch(outer -> variant.name().startsWith(outer + "."))
           && !releasePair.next.passes(Request.DECODE, variant);
       if (isGone && variant.sample().size() == 0) {
@@ -39,5 +42,12 @@ record RemovedCommandCheck(ReleasePair releasePair, Results results) {
     } else if (!removed.isEmpty()) {
       results.note("The " + reason);
     }
+  }
+
+  /** Such a typed command fails everywhere at each version at which the new release can run. */
+  private boolean isBeyondNewRelease(Variant variant) {
+    Matcher mark = Pattern.compile("v(\\d{1,9}):").matcher(variant.sample().toUtf8());
+    return mark.lookingAt()
+        && Integer.parseInt(mark.group(1)) > releasePair.next.traits().version();
   }
 }

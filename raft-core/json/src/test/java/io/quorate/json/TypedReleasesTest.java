@@ -166,6 +166,14 @@ class TypedReleasesTest {
   }
 
   @Test
+  void aRollbackRemovesNothingThatCouldSucceed() throws IOException {
+    String second = compile(APP.replace(MORE, "@Since(2) " + RESET));
+
+    assertThat(rehearse("data", second, compile(APP)).problems())
+        .noneMatch(problem -> problem.kind().equals(RehearsalProblem.REMOVED_COMMAND));
+  }
+
+  @Test
   void anotherNameInJavaIsNoRemoval() throws IOException {
     String renamed = "@com.fasterxml.jackson.annotation.JsonTypeName(\"Reset\") "
         + RESET.replace("Reset", "Clear");

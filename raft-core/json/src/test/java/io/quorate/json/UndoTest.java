@@ -15,6 +15,7 @@ import io.quorate.json.Club.Names;
 import io.quorate.json.Club.Steps;
 import io.quorate.testing.TestCluster;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -209,6 +210,7 @@ class UndoTest {
     final TreeMap<String, TreeSet<Integer>> bids = new TreeMap<>();
     final List<List<Integer>> lists = new ArrayList<>();
     transient Executor pool;
+    final transient StringWriter buffer = new StringWriter();
 
     static final AtomicReference<Consumer<Market>> CODE = new AtomicReference<>();
 

@@ -204,7 +204,7 @@ final class LocalFindings {
                 + ", and waits for the others to decide whether the command counts.",
         isBusy
             ? "Look for a lock or an endless loop in apply, for example with jstack. If the"
-                + " command never ends, " + POISON_COMMAND
+                + " stack shows that apply never ends, " + POISON_COMMAND
             : LegacyPhrases.START_OTHERS + " The log contains the exception.");
   }
 

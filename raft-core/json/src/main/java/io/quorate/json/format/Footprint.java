@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.json.format;
 
+import java.io.ByteArrayOutputStream;
+import java.io.StringWriter;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.security.CodeSource;
@@ -56,6 +58,7 @@ public final class Footprint {
     for (Field field : new Footprint(state.getClass()).fieldsOf(state.getClass())) {
       Object own = Reflection.read(field, copy);
       if ((own instanceof Executor || own instanceof Timer || own instanceof AutoCloseable)
+          && !(own instanceof ByteArrayOutputStream || own instanceof StringWriter)
           && own != Reflection.read(field, state)) {
         throw new IllegalStateException("each copy of the state would have its own "
             + field.getName() + ". Create it once, and hand it in with withSetup.");

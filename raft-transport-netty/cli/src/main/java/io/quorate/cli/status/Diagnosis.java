@@ -149,7 +149,7 @@ public final class Diagnosis {
     return advise(
         finding,
         areAllStuck
-            ? "All servers are stuck, so suspect the command or the code of apply: a restart or a new leader is unlikely to help. Find the blocked thread with jstack. Stored writes can still take effect."
+            ? "All servers are stuck, so suspect the command or the code of apply: a restart or a new leader is unlikely to help. Find the blocked thread with jstack. Stored writes can still take effect. If the stack shows that apply never ends, follow \"A poison command stops a server\" in docs/operate/recovery.md."
             : finding
                 .advice()
                 .replace(
