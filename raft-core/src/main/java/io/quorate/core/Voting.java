@@ -51,9 +51,15 @@ final class Voting {
     }
   }
 
-  /** Answers a candidate again that noticed the loss earlier, and may have given up since. */
+  /**
+   * Answers a candidate again that noticed the loss earlier, and may have given up since. It does
+   * not repeat a refusal, because each message to an ended process reports that end again.
+   */
   void onLeaderGone() {
-    if (heldBack != null && heldBack.term() > state.currentTerm && state.role.leader() == null) {
+    if (heldBack != null
+        && heldBack.term() > state.currentTerm
+        && state.role.leader() == null
+        && !hearsOtherLeaderThan(heldBack.from())) {
       if (state.now - askedAt < state.options.heartbeatInterval()) {
         onPreVote(heldBack);
       } else {

@@ -76,6 +76,29 @@ class EndedLeaderTest {
   }
 
   @Test
+  @DisplayName("the end of a candidate gets no further answer, which would report that end again")
+  void endedCandidate() {
+    Server server = new Server(
+        Server.options().with(options -> {
+          options.leaseShare = 0.9;
+          options.checkQuorum = true;
+          options.stickiness = true;
+        }),
+        RecoveredLog.bootstrap(voters(A, B, C)));
+    server.settle();
+    server.receiveAppend(C, 1, EntryId.NONE, 0);
+    server.settle();
+    server.receiveAppend(C, 1, EntryId.NONE, 0);
+    server.receive(new RequestVoteResponse(LogId.FIRST, C, A, 2, false, 0));
+    server.settle();
+    server.receive(new PreVote(LogId.FIRST, B, A, 3, EntryId.NONE));
+    assertThat(Server.sent(server.flush())).hasSize(1);
+
+    server.step(new Input.ForgetLeader(B));
+    assertThat(Server.sent(server.flush())).isEmpty();
+  }
+
+  @Test
   @DisplayName("repeated news of the end disturb no election that this server supports")
   void slowElection() {
     Server server = follower();
