@@ -27,11 +27,11 @@ import org.springframework.util.ClassUtils;
  * because the bean must have the type arguments of the state machine.
  */
 final class NodeRegistrar implements BeanDefinitionRegistryPostProcessor {
-  /** A name, because the starter does not depend on that artifact. */
   /** False on a module path without Jackson, where an application brings its own codecs. */
-  private static final boolean HAS_JSON = ClassUtils.isPresent(
+  static final boolean HAS_JSON = ClassUtils.isPresent(
       "io.quorate.json.TypedStateMachine", NodeRegistrar.class.getClassLoader());
 
+  /** A name, because the starter does not depend on that artifact. */
   private static final String SQLITE_MACHINE = "io.quorate.sqlite.SqliteStateMachine";
 
   private record Machine(String bean, ResolvableType commands, ResolvableType results) {}

@@ -64,7 +64,7 @@ enum Problem {
       Problem lost = unknown.equals(OutcomeUnknownException.ofRepeat()) ? APPLIED : HANDLED;
       return Optional.of(unknown.isHandled() ? lost : OUTCOME_UNKNOWN);
     }
-    if (failure instanceof RefusedException) {
+    if (NodeRegistrar.HAS_JSON && failure instanceof RefusedException) {
       return Optional.of(DECLINED);
     }
     if (failure instanceof LockOwnershipLostException) {
@@ -92,7 +92,9 @@ enum Problem {
    * messages are not meant for callers.
    */
   String detail(Throwable failure) {
-    if (failure instanceof RefusedException refusal && !refusal.reason().isBlank()) {
+    if (NodeRegistrar.HAS_JSON
+        && failure instanceof RefusedException refusal
+        && !refusal.reason().isBlank()) {
       return refusal.reason();
     }
     Throwable cause = failure.getCause();

@@ -57,7 +57,11 @@ class ModulePathTest {
 
         %s
 
-        public static void main(String[] arguments) {
+        public static void main(String[] arguments) throws Exception {
+          // Spring MVC asks this for each exception of a controller.
+          var problem = Class.forName("io.quorate.spring.Problem").getDeclaredMethod("of", Throwable.class);
+          problem.setAccessible(true);
+          problem.invoke(null, new IllegalStateException());
           try (var context = SpringApplication.run(App.class)) {
             RaftNode<Long, Long> node = context.getBean(RaftNode.class);
             System.out.println("sum " + node.propose(5L, java.time.Duration.ofMinutes(1)).join().result());
