@@ -1,19 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.json;
 
-import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fixtures.Await;
 import io.quorate.fixtures.ChildProcess;
-import io.quorate.fixtures.ClassLocation;
 import io.quorate.fixtures.Jvm;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.spi.ToolProvider;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,20 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Compiles and runs an application that is a module. */
 @Tag("slow")
 class ModulePathTest {
-  private static final String LIBRARIES = Stream.of(
-          "io.quorate.json.JsonCodec",
-          "io.quorate.RaftNode",
-          "io.quorate.testing.TestCluster",
-          "org.slf4j.Logger",
-          "org.jspecify.annotations.Nullable",
-          "com.fasterxml.jackson.annotation.JsonProperty",
-          "com.fasterxml.jackson.core.JsonFactory",
-          "com.fasterxml.jackson.databind.ObjectMapper",
-          "com.fasterxml.jackson.datatype.jdk8.Jdk8Module",
-          "com.fasterxml.jackson.datatype.jsr310.JavaTimeModule",
-          "com.fasterxml.jackson.module.paramnames.ParameterNamesModule")
-      .map(type -> ClassLocation.of(type).toString())
-      .collect(joining(File.pathSeparator));
+  private static final String LIBRARIES =
+      Libraries.with("io.quorate.testing.TestCluster", "org.jspecify.annotations.Nullable");
 
   private static final String SHOP = """
       package shop;

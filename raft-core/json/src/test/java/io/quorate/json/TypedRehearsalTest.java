@@ -3,7 +3,6 @@ package io.quorate.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fixtures.ClassLocation;
 import io.quorate.fixtures.Steady;
 import io.quorate.memory.MemoryNetwork;
 import io.quorate.model.NodeId;
@@ -12,7 +11,6 @@ import io.quorate.rehearsal.Release;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,20 +57,7 @@ class TypedRehearsalTest {
       node.campaign();
       machine.caller(node).call(new Visit()).join();
     }
-    Path[] classPath = Stream.of(
-            Visits.class.getName(),
-            "io.quorate.json.TypedService",
-            "io.quorate.RaftNode",
-            "org.slf4j.Logger",
-            "com.fasterxml.jackson.annotation.JsonProperty",
-            "com.fasterxml.jackson.core.JsonFactory",
-            "com.fasterxml.jackson.databind.ObjectMapper",
-            "com.fasterxml.jackson.datatype.jdk8.Jdk8Module",
-            "com.fasterxml.jackson.datatype.jsr310.JavaTimeModule",
-            "com.fasterxml.jackson.module.paramnames.ParameterNamesModule")
-        .map(ClassLocation::of)
-        .toArray(Path[]::new);
-    Release release = Release.of(classPath)
+    Release release = Release.of(Libraries.with(Visits.class.getName()))
         .stateMachine(Visits.class.getName() + "#machine")
         .jvmOptions("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx128m");
 

@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.json;
 
-import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fixtures.Await;
 import io.quorate.fixtures.ChildProcess;
-import io.quorate.fixtures.ClassLocation;
 import io.quorate.fixtures.Jvm;
 import io.quorate.rehearsal.Rehearsal;
 import io.quorate.rehearsal.RehearsalProblem;
@@ -28,19 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Rehearses later releases of a typed service, and follows docs/operate/upgrades.md. */
 @Tag("slow")
 class TypedReleasesTest {
-  private static final String LIBRARIES = Stream.of(
-          "io.quorate.json.TypedService",
-          "io.quorate.RaftNode",
-          "io.quorate.transport.netty.RaftClient",
-          "org.slf4j.Logger",
-          "com.fasterxml.jackson.annotation.JsonProperty",
-          "com.fasterxml.jackson.core.JsonFactory",
-          "com.fasterxml.jackson.databind.ObjectMapper",
-          "com.fasterxml.jackson.datatype.jdk8.Jdk8Module",
-          "com.fasterxml.jackson.datatype.jsr310.JavaTimeModule",
-          "com.fasterxml.jackson.module.paramnames.ParameterNamesModule")
-      .map(type -> ClassLocation.of(type).toString())
-      .collect(joining(File.pathSeparator));
+  private static final String LIBRARIES = Libraries.with("io.quorate.transport.netty.RaftClient");
 
   /** Its server takes each argument as the name of a command, or as the order for a snapshot. */
   private static final String APP = """
