@@ -111,4 +111,14 @@ class UndoSimulationTest {
         .simulate()
         .requireNoFailures();
   }
+
+  /** In this run, a server leaves out a command before any server has reached its outcome. */
+  @Test
+  void aNoOpInPlaceOfAFailedCommandIsTheSameEntry() {
+    Simulation.of(
+            new Members<>(() -> new Unchecked(Club.SERVICE.newStateMachine()), Unchecked::typed))
+        .seeds(11, 11)
+        .run()
+        .requireNoFailures();
+  }
 }

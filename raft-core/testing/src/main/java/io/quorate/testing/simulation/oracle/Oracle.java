@@ -316,7 +316,7 @@ public final class Oracle {
       if (effect instanceof Effect.Persist persist) {
         persists(state, before, now, persist);
       } else if (effect instanceof Effect.Apply apply) {
-        apply.entries().forEach(entry -> applies(server, entry));
+        apply.entries().forEach(entry -> applies(server, entry, apply));
         apply.leftOut().keySet().forEach(this::leavesOut);
         checks += apply.entries().size();
       } else if (effect instanceof Effect.CommandFailed failed) {
@@ -355,8 +355,9 @@ public final class Oracle {
     return now;
   }
 
-  private void applies(NodeId server, LogEntry entry) {
-    applying.applied(server, entry);
+  private void applies(NodeId server, LogEntry entry, Effect.Apply apply) {
+    // Another server may have received the command for which this one gets a no-op.
+    applying.applied(server, apply.leftOut().getOrDefault(entry.index(), entry));
     times.applied(server, entry);
     timers.committed(entry);
     if (entry.kind() == EntryKind.OUTCOME) {
