@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core;
 
+import io.quorate.core.api.ForceRequest;
 import io.quorate.message.Message;
 import io.quorate.message.PreVote;
 import io.quorate.message.PreVoteResponse;
 import io.quorate.model.Fork;
-import io.quorate.model.ForkPoint;
 import io.quorate.model.NodeId;
 import java.util.List;
 import java.util.Set;
@@ -57,7 +57,7 @@ final class ForkTermJump {
     Fork fork = state.logId.fork();
     return !fork.equals(Fork.NONE)
         && state.log.last().term() <= fork.entry().term()
-        && term <= ForkPoint.MAX_TERM + Message.MAX_TERM_STEP;
+        && term <= ForceRequest.MAX_TERM + Message.MAX_TERM_STEP;
   }
 
   /** Asks a voter whether it accepts the jump, if the next election makes one. */
@@ -103,7 +103,7 @@ final class ForkTermJump {
   }
 
   private long highTerm() {
-    long clock = Math.min(state.clocks.read(state.self, state.now), ForkPoint.MAX_TERM);
+    long clock = Math.min(state.clocks.read(state.self, state.now), ForceRequest.MAX_TERM);
     if (!isDue() || clock == 0) {
       return state.currentTerm + 1;
     }

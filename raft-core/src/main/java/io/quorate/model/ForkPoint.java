@@ -36,11 +36,6 @@ public record ForkPoint(
     boolean hasTerms) {
 
   /**
-   * Highest term that a jump after a fork reaches. It leaves enough terms, whatever a clock shows.
-   */
-  public static final long MAX_TERM = 1L << 52;
-
-  /**
    * Stands in place of the vote in a term that an operator has raised in an unshared fork.
    *
    * @hidden

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.repair;
 
+import io.quorate.core.api.ForceRequest;
 import io.quorate.model.Fork;
 import io.quorate.model.ForkPoint;
 import io.quorate.model.GroupId;
@@ -20,9 +21,9 @@ public final class TokenFloor {
   private TokenFloor() {}
 
   public static void write(LogStorage storage, GroupId group, long token) throws IOException {
-    if (token < 1 || token > ForkPoint.MAX_TERM) {
+    if (token < 1 || token > ForceRequest.MAX_TERM) {
       throw new IllegalArgumentException(
-          "the fencing token is " + token + ", must be from 1 to " + ForkPoint.MAX_TERM);
+          "the fencing token is " + token + ", must be from 1 to " + ForceRequest.MAX_TERM);
     }
     RecoveredLog log = storage
         .recover(group)
@@ -39,7 +40,7 @@ public final class TokenFloor {
     // A restore has taken the clock already. A fork would take it at its first election, but not
     // from a raised term.
     long clock =
-        fork.equals(Fork.NONE) ? 0 : Math.min(System.currentTimeMillis(), ForkPoint.MAX_TERM);
+        fork.equals(Fork.NONE) ? 0 : Math.min(System.currentTimeMillis(), ForceRequest.MAX_TERM);
     long term = Math.max(token, clock);
     if (term > old.term()) {
       boolean isUnshared = ForkPoint.isCorrectable(fork, fork.entry(), old.term(), old.votedFor());

@@ -37,7 +37,8 @@ final class SourceRules {
     OURS.put("backup", List.of("spi", "model", "text"));
     OURS.put("directory", List.of("concurrent", "log", "spi", "model", "text"));
     OURS.put(
-        "repair", List.of("directory", "runtime", "backup", "log", "snapshot", "spi", "model"));
+        "repair",
+        List.of("core", "directory", "runtime", "backup", "log", "snapshot", "spi", "model"));
     OURS.put("http", List.of());
     OURS.put("client", List.of("", "message", "model", "session", "text", "wire"));
     OURS.put(

@@ -6,6 +6,7 @@ import static io.quorate.core.Server.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.api.CoreOptions;
+import io.quorate.core.api.ForceRequest;
 import io.quorate.core.api.Input;
 import io.quorate.message.Message;
 import io.quorate.message.PreVote;
@@ -13,7 +14,6 @@ import io.quorate.message.PreVoteResponse;
 import io.quorate.message.RequestVote;
 import io.quorate.model.EntryId;
 import io.quorate.model.Fork;
-import io.quorate.model.ForkPoint;
 import io.quorate.model.GroupId;
 import io.quorate.model.HardState;
 import io.quorate.model.LogId;
@@ -123,7 +123,8 @@ class TermJumpTest {
   void wrongClocks() {
     assertThat(elect(forked(CLOCK), 1000, Long.MAX_VALUE))
         .isEqualTo(CLOCK + ForkTermJump.SHORT_JUMP);
-    assertThat(elect(forked(2), Message.MAX_COUNT, Long.MAX_VALUE)).isEqualTo(ForkPoint.MAX_TERM);
+    assertThat(elect(forked(2), Message.MAX_COUNT, Long.MAX_VALUE))
+        .isEqualTo(ForceRequest.MAX_TERM);
   }
 
   @Test

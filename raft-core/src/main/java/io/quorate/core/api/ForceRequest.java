@@ -12,6 +12,11 @@ import java.util.List;
  * <p>Design: {@code docs/design/membership.md}.
  */
 public interface ForceRequest {
+  /**
+   * Highest term that a jump after a fork reaches. It leaves enough terms, whatever a clock shows.
+   */
+  long MAX_TERM = 1L << 52;
+
   /** Returns the servers that become the only members. */
   List<NodeId> voters();
 
