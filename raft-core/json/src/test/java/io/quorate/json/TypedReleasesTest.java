@@ -160,6 +160,15 @@ class TypedReleasesTest {
   }
 
   @Test
+  void aMarkedFieldDoesNotHideTheRemovalOfItsCommand() throws IOException {
+    String second =
+        compile(APP.replace(MORE, RESET.replace("Reset()", "Reset(@Since(2) int delay)")));
+
+    assertThat(rehearse("data", second, compile(APP)).problems())
+        .anyMatch(problem -> problem.kind().equals(RehearsalProblem.REMOVED_COMMAND));
+  }
+
+  @Test
   void anotherNameInJavaIsNoRemoval() throws IOException {
     String renamed = "@com.fasterxml.jackson.annotation.JsonTypeName(\"Reset\") "
         + RESET.replace("Reset", "Clear");

@@ -4,6 +4,7 @@ package io.quorate.rehearsal.driver;
 import io.quorate.Codec;
 import io.quorate.model.Bytes;
 import java.lang.invoke.MethodType;
+import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -167,11 +168,21 @@ final class CommandVariants {
     Object[] values = new Object[components.length];
     for (int i = 0; i < values.length; i++) {
       Field field = type.getDeclaredField(components[i].getName());
-      values[i] = base != null && field.trySetAccessible()
-          ? field.get(base)
-          : madeUp(field.getGenericType(), depth + 1);
+      if (base != null && field.trySetAccessible()) {
+        values[i] = field.get(base);
+      } else if (isMarked(field)) {
+        values[i] = Array.get(Array.newInstance(field.getType(), 1), 0);
+      } else {
+        values[i] = madeUp(field.getGenericType(), depth + 1);
+      }
     }
     return values;
+  }
+
+  /** A value other than null, 0 or false in such a field makes its whole command a later one. */
+  private static boolean isMarked(Field field) {
+    return Stream.of(field.getAnnotations())
+        .anyMatch(mark -> mark.annotationType().getName().equals("io.quorate.json.Since"));
   }
 
   private static Object create(Class<?> type, Object[] values) throws ReflectiveOperationException {
