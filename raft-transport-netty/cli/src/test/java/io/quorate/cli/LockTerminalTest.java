@@ -230,7 +230,7 @@ class LockTerminalTest {
   void aKeyDuringTheStartCounts(int key, int code) throws Exception {
     open("exec sleep 100", "exec bash --norc -i");
     // The child needs many milliseconds to search this PATH.
-    terminal.send("PROMPT_COMMAND='echo $? > code'; SLOW=$(printf '/none/%d:' {1..9000})");
+    terminal.send("PROMPT_COMMAND='echo $? >> code'; SLOW=$(printf '/none/%d:' {1..9000})");
     terminal.send("PATH=$SLOW$PATH sh tool --lease=1h -- sh job");
     await(() -> read("tool.pid").endsWith("\n"));
     ProcessHandle tool =
@@ -239,8 +239,8 @@ class LockTerminalTest {
 
     terminal.send(Character.toString(key));
 
-    await(() -> !read("code").matches("0?\\s*"));
-    assertThat(read("code")).as(terminal::output).isEqualTo(code + "\n");
+    await(() -> !read("code").matches("(0\n)*"));
+    assertThat(read("code")).as(terminal::output).matches("0\n(" + code + "\n)+");
   }
 
   /** As an editor does, which restores the terminal first. */
