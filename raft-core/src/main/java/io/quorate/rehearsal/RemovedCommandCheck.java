@@ -25,7 +25,7 @@ record RemovedCommandCheck(ReleasePair releasePair, Results results) {
       // A part that has only another name in Java is still readable.
       boolean isGone = !kept.contains(variant.name())
           && !isBeyondNewRelease(variant)
-          && removed.stream().noneMatch(outer -> variant.name().startsWith(outer + "."))
+          && removed.stream().noneMatch(variant::isPartOf)
           && !releasePair.next.passes(Request.DECODE, variant);
       if (isGone && variant.sample().size() == 0) {
         results.note("The new release lacks " + variant.name() + ", and the rehearsal could not"

@@ -160,12 +160,31 @@ class TypedReleasesTest {
   }
 
   @Test
-  void aMarkedFieldDoesNotHideTheRemovalOfItsCommand() throws IOException {
-    String second =
-        compile(APP.replace(MORE, RESET.replace("Reset()", "Reset(@Since(2) int delay)")));
+  void aMarkedPartDoesNotHideTheRemovalOfItsCommand() throws IOException {
+    String commands = RESET.replace("Reset()", "Reset(@Since(2) int delay)")
+        + RESET.replace("Reset()", "Shift(Gear from, Gear to)")
+        + RESET.replace("Reset()", "Pay(java.util.List<Means> means)")
+        + "enum Gear { @Since(2) AUTO, LOW }"
+        + "sealed interface Means permits Card, Cash {}"
+        + "@Since(2) record Card() implements Means {}"
+        + "record Cash() implements Means {}";
 
-    assertThat(rehearse("data", second, compile(APP)).problems())
-        .anyMatch(problem -> problem.kind().equals(RehearsalProblem.REMOVED_COMMAND));
+    assertThat(
+            rehearse("data", compile(APP.replace(MORE, commands)), compile(APP)).problems())
+        .anyMatch(problem -> problem.reason().contains("lacks Reset, Shift, Pay, which"));
+  }
+
+  @Test
+  void aCommandThatNeedsItsMarkedFieldIsTestedWithIt() throws IOException {
+    String command = RESET
+        .replace("Reset()", "Move(@Since(2) String from, @Since(2) String to)")
+        .replace("Command {", "Command { public void validate() { from.concat(to); }");
+    String second = compile(APP.replace(MORE, RESET + command));
+    String third = compile(APP.replace(MORE, RESET.replace("Reset()", "Reset(@Since(2) int n)")));
+
+    rehearse("data", first, second).requireSame();
+    assertThat(rehearse("data", second, third).problems())
+        .anyMatch(problem -> problem.reason().contains("lacks Move, which"));
   }
 
   @Test

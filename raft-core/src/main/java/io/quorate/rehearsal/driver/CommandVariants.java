@@ -4,6 +4,7 @@ package io.quorate.rehearsal.driver;
 import io.quorate.Codec;
 import io.quorate.model.Bytes;
 import java.lang.invoke.MethodType;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
@@ -65,13 +66,17 @@ final class CommandVariants {
   private final Map<Class<?>, Object> real;
   private final List<Variant> variants = new ArrayList<>();
 
+  /** Whether made-up values leave out what has the mark {@code @Since}. */
+  private boolean avoidsMarks;
+
   private CommandVariants(Codec<Object> codec, Map<Class<?>, Object> real) {
     this.codec = codec;
     this.real = real;
   }
 
   /**
-   * Returns the variants, each before those that it contains.
+   * Returns the variants, each before those that it contains. A variant comes a second time if it
+   * has another sample without the marked parts, which an earlier version accepts.
    *
    * @param real a command of each class that the log has
    */
@@ -152,17 +157,26 @@ final class CommandVariants {
   }
 
   private void addSample(String name, Value command) {
-    Bytes sample;
-    try {
-      sample = codec.encode(command.get());
-    } catch (ReflectiveOperationException | RuntimeException e) {
-      sample = Bytes.EMPTY;
+    Bytes full = encode(command);
+    variants.add(new Variant(name, full));
+    avoidsMarks = true;
+    Bytes early = encode(command);
+    avoidsMarks = false;
+    if (early.size() > 0 && !early.equals(full)) {
+      variants.add(new Variant(name, early));
     }
-    variants.add(new Variant(name, sample));
+  }
+
+  private Bytes encode(Value command) {
+    try {
+      return codec.encode(command.get());
+    } catch (ReflectiveOperationException | RuntimeException e) {
+      return Bytes.EMPTY;
+    }
   }
 
   /** Returns the components of a record, or made-up ones if it is null. */
-  private static Object[] valuesOf(Class<?> type, @Nullable Object base, int depth)
+  private Object[] valuesOf(Class<?> type, @Nullable Object base, int depth)
       throws ReflectiveOperationException {
     RecordComponent[] components = type.getRecordComponents();
     Object[] values = new Object[components.length];
@@ -170,7 +184,7 @@ final class CommandVariants {
       Field field = type.getDeclaredField(components[i].getName());
       if (base != null && field.trySetAccessible()) {
         values[i] = field.get(base);
-      } else if (isMarked(field)) {
+      } else if (isAvoided(field)) {
         values[i] = Array.get(Array.newInstance(field.getType(), 1), 0);
       } else {
         values[i] = madeUp(field.getGenericType(), depth + 1);
@@ -179,10 +193,10 @@ final class CommandVariants {
     return values;
   }
 
-  /** A value other than null, 0 or false in such a field makes its whole command a later one. */
-  private static boolean isMarked(Field field) {
-    return Stream.of(field.getAnnotations())
-        .anyMatch(mark -> mark.annotationType().getName().equals("io.quorate.json.Since"));
+  private boolean isAvoided(AnnotatedElement part) {
+    return avoidsMarks
+        && Stream.of(part.getAnnotations())
+            .anyMatch(mark -> mark.annotationType().getName().equals("io.quorate.json.Since"));
   }
 
   private static Object create(Class<?> type, Object[] values) throws ReflectiveOperationException {
@@ -193,12 +207,16 @@ final class CommandVariants {
     return constructor.newInstance(values);
   }
 
-  private static Object madeUp(Type type, int depth) throws ReflectiveOperationException {
+  private Object madeUp(Type type, int depth) throws ReflectiveOperationException {
     Class<?> raw = classOf(type);
-    if (depth > MAX_DEPTH) {
+    if (depth > MAX_DEPTH || isAvoided(raw)) {
       throw new InstantiationException(raw.getName());
     } else if (raw.isEnum()) {
-      return raw.getEnumConstants()[0];
+      for (Object constant : raw.getEnumConstants()) {
+        if (!isAvoided(raw.getField(((Enum<?>) constant).name()))) {
+          return constant;
+        }
+      }
     } else if (raw.isRecord()) {
       return create(raw, valuesOf(raw, null, depth));
     } else if (hasKinds(raw)) {
@@ -213,7 +231,7 @@ final class CommandVariants {
     return fitting(MethodType.methodType(raw).wrap().returnType(), VALUES);
   }
 
-  private static Object anyKind(Class<?> type, int depth) throws InstantiationException {
+  private Object anyKind(Class<?> type, int depth) throws InstantiationException {
     for (Class<?> kind : type.getPermittedSubclasses()) {
       try {
         return madeUp(kind, depth + 1);

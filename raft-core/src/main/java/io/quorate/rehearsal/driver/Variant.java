@@ -13,6 +13,11 @@ import java.io.IOException;
  * @param sample a command that uses it, or no bytes if none could be made up
  */
 public record Variant(String name, Bytes sample) {
+  /** Returns whether this variant has that name, or lies inside the variant with it. */
+  public boolean isPartOf(String outer) {
+    return (name + ".").startsWith(outer + ".");
+  }
+
   void writeTo(DataOutput out) throws IOException {
     out.writeUTF(name);
     LoggedCommand.writeBytes(sample, out);
