@@ -110,7 +110,7 @@ final class NewCommandCheck {
     List<Variant> added = new ArrayList<>();
     for (Variant variant : releasePair.next.variants()) {
       if (!known.contains(variant.name())
-          && added.stream().noneMatch(outer -> variant.isPartOf(outer.name()))) {
+          && added.stream().noneMatch(outer -> variant.name().startsWith(outer.name() + "."))) {
         added.add(variant);
       }
     }

@@ -3,6 +3,7 @@ package io.quorate.rehearsal;
 
 import static io.quorate.rehearsal.RehearsalProblem.REMOVED_COMMAND;
 
+import io.quorate.model.Bytes;
 import io.quorate.rehearsal.driver.Request;
 import io.quorate.rehearsal.driver.Variant;
 import io.quorate.text.Printable;
@@ -22,15 +23,12 @@ record RemovedCommandCheck(ReleasePair releasePair, Results results) {
     List<String> kept = releasePair.next.variants().stream().map(Variant::name).toList();
     List<String> removed = new ArrayList<>();
     for (Variant variant : releasePair.old.variants()) {
-      // A part that has only another name in Java is still readable.
       boolean isGone = !kept.contains(variant.name())
-          && !isBeyondNewRelease(variant)
-          && removed.stream().noneMatch(variant::isPartOf)
-          && !releasePair.next.passes(Request.DECODE, variant);
-      if (isGone && variant.sample().size() == 0) {
+          && removed.stream().noneMatch(outer -> variant.name().startsWith(outer + "."));
+      if (isGone && variant.sample().size() == 0 && variant.earlySample().size() == 0) {
         results.note("The new release lacks " + variant.name() + ", and the rehearsal could not"
             + " make up such a command. The old release must refuse it in validate().");
-      } else if (isGone && releasePair.old.passes(Request.VALIDATE, variant)) {
+      } else if (isGone && (isLost(variant.sample()) || isLost(variant.earlySample()))) {
         removed.add(variant.name());
       }
     }
@@ -44,9 +42,17 @@ record RemovedCommandCheck(ReleasePair releasePair, Results results) {
     }
   }
 
+  /** A part that has only another name in Java is still readable, and so not lost. */
+  private boolean isLost(Bytes sample) throws IOException {
+    return sample.size() > 0
+        && !isBeyondNewRelease(sample)
+        && !releasePair.next.passes(Request.DECODE, sample)
+        && releasePair.old.passes(Request.VALIDATE, sample);
+  }
+
   /** Such a typed command fails everywhere at each version at which the new release can run. */
-  private boolean isBeyondNewRelease(Variant variant) {
-    Matcher mark = Pattern.compile("v(\\d{1,9}):").matcher(variant.sample().toUtf8());
+  private boolean isBeyondNewRelease(Bytes sample) {
+    Matcher mark = Pattern.compile("v(\\d{1,9}):").matcher(sample.toUtf8());
     return mark.lookingAt()
         && Integer.parseInt(mark.group(1)) > releasePair.next.traits().version();
   }

@@ -188,6 +188,18 @@ class TypedReleasesTest {
   }
 
   @Test
+  void newCommandsWithOneSimpleNameAreBothTested() throws IOException {
+    String create = RESET.replace("Reset", "Create");
+    String commands = "interface Orders { @Since(2) " + create + " }"
+        + "interface Users { @com.fasterxml.jackson.annotation.JsonTypeName(\"User\") " + create
+        + " }";
+
+    assertThat(rehearse("data", first, compile(APP.replace(MORE, RESET + commands)))
+            .problems())
+        .anyMatch(problem -> problem.kind().equals(RehearsalProblem.NEW_COMMAND));
+  }
+
+  @Test
   void anotherNameInJavaIsNoRemoval() throws IOException {
     String renamed = "@com.fasterxml.jackson.annotation.JsonTypeName(\"Reset\") "
         + RESET.replace("Reset", "Clear");

@@ -75,8 +75,7 @@ final class CommandVariants {
   }
 
   /**
-   * Returns the variants, each before those that it contains. A variant comes a second time if it
-   * has another sample without the marked parts, which an earlier version accepts.
+   * Returns the variants, each before those that it contains.
    *
    * @param real a command of each class that the log has
    */
@@ -130,7 +129,7 @@ final class CommandVariants {
     } else if (!isOfJdk(raw)) {
       for (Field field : raw.getDeclaredFields()) {
         if ((field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0) {
-          variants.add(new Variant(name + "." + field.getName(), Bytes.EMPTY));
+          variants.add(new Variant(name + "." + field.getName(), Bytes.EMPTY, Bytes.EMPTY));
         }
       }
     }
@@ -158,13 +157,9 @@ final class CommandVariants {
 
   private void addSample(String name, Value command) {
     Bytes full = encode(command);
-    variants.add(new Variant(name, full));
     avoidsMarks = true;
-    Bytes early = encode(command);
+    variants.add(new Variant(name, full, encode(command)));
     avoidsMarks = false;
-    if (early.size() > 0 && !early.equals(full)) {
-      variants.add(new Variant(name, early));
-    }
   }
 
   private Bytes encode(Value command) {

@@ -11,19 +11,17 @@ import java.io.IOException;
  *
  * @param name such as {@code Submit}, {@code Submit.mode} or {@code Submit.mode.FAST}
  * @param sample a command that uses it, or no bytes if none could be made up
+ * @param earlySample the same without the other parts that have the mark {@code @Since}, which an
+ *     earlier version may therefore accept
  */
-public record Variant(String name, Bytes sample) {
-  /** Returns whether this variant has that name, or lies inside the variant with it. */
-  public boolean isPartOf(String outer) {
-    return (name + ".").startsWith(outer + ".");
-  }
-
+public record Variant(String name, Bytes sample, Bytes earlySample) {
   void writeTo(DataOutput out) throws IOException {
     out.writeUTF(name);
     LoggedCommand.writeBytes(sample, out);
+    LoggedCommand.writeBytes(earlySample, out);
   }
 
   public static Variant read(DataInput in) throws IOException {
-    return new Variant(in.readUTF(), LoggedCommand.readBytes(in));
+    return new Variant(in.readUTF(), LoggedCommand.readBytes(in), LoggedCommand.readBytes(in));
   }
 }

@@ -3,6 +3,7 @@ package io.quorate.rehearsal.process;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.quorate.model.Bytes;
 import io.quorate.rehearsal.data.StateFile;
 import io.quorate.rehearsal.driver.LoggedCommand;
 import io.quorate.rehearsal.driver.Outcome;
@@ -204,8 +205,8 @@ public final class RunningRelease implements AutoCloseable {
   }
 
   /** Tries a sample with {@link Request#DECODE} or {@link Request#VALIDATE}. */
-  public boolean passes(Request check, Variant variant) throws IOException {
-    ChildJvm.Writer sample = out -> LoggedCommand.writeBytes(variant.sample(), out);
+  public boolean passes(Request check, Bytes command) throws IOException {
+    ChildJvm.Writer sample = out -> LoggedCommand.writeBytes(command, out);
     return jvm.call(check, Slot.MAIN, stallTimeout, sample, in -> in.readBoolean());
   }
 
