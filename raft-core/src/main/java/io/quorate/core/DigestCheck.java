@@ -97,7 +97,7 @@ final class DigestCheck {
     if (judged.equals(own.get(judged.index()))) {
       state.digestStatus.onRuling(verdict.ruling(), verdict.lastIndex());
     }
-    state.digestStatus.onChosen(verdict.chosen() ? state.currentTerm + 1 : 0);
+    state.digestStatus.onChosen(verdict.named() ? state.currentTerm + 1 : 0);
   }
 
   /** Compares the digest in a follower's answer, and repeats the verdict while it matters. */

@@ -141,7 +141,7 @@ record Receiving(
     }
     if (isLate) {
       // The order to start an election overtakes the verdict that excuses a named server.
-      if (content instanceof StateCheck.Verdict verdict && verdict.chosen()) {
+      if (content instanceof StateCheck.Verdict verdict && verdict.named()) {
         state.digestStatus.onChosen(state.currentTerm);
       }
     } else if (content instanceof BacklogMessage backlogs) {

@@ -93,11 +93,11 @@ public sealed interface StateCheck {
    *
    * @param lastIndex index of the last entry in the log of the leader
    * @param asks whether the leader needs a report, because the two states differ
-   * @param chosen whether an operator wants the follower to lead although it is marked as diverged
+   * @param named whether an operator wants the follower to lead although it is marked as diverged
    * @hidden
    */
   @Internal
-  record Verdict(Ruling ruling, long lastIndex, boolean asks, boolean chosen)
+  record Verdict(Ruling ruling, long lastIndex, boolean asks, boolean named)
       implements StateCheck {}
 
   /** Returns the ruling about the follower, as the sender knows it. */
@@ -110,7 +110,7 @@ public sealed interface StateCheck {
     if (this instanceof Report report) {
       put(out, report.newest).putBoolean(report.restarted);
     } else if (this instanceof Verdict verdict) {
-      out.putLong(verdict.lastIndex).putBoolean(verdict.asks).putBoolean(verdict.chosen);
+      out.putLong(verdict.lastIndex).putBoolean(verdict.asks).putBoolean(verdict.named);
     }
     int kind = this instanceof Report ? REPORT : VERDICT;
     return new ExtensionMessage(
