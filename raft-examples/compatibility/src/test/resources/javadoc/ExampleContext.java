@@ -192,6 +192,8 @@ abstract class ForTypedStateMachine extends ExampleContext {
   }
 }
 
+abstract class ForTypedTests extends ForTypedStateMachine {}
+
 abstract class ForLogStorageContract {
   static class MyLogStorage {
     static native LogStorage open(Path directory) throws IOException;
