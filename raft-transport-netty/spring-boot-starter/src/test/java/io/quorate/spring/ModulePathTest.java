@@ -107,8 +107,11 @@ class ModulePathTest {
     String path = Stream.concat(own, others)
         .map(Path::toString)
         .collect(joining(File.pathSeparator, starterJar() + File.pathSeparator, ""));
-    Path module =
-        Files.writeString(directory.resolve("module-info.java"), MODULE.formatted(requires));
+    // Spring 7 needs this explicit module, which its own automatic ones cannot require.
+    String logging =
+        path.contains("commons-logging-") ? "requires org.apache.commons.logging;" : "";
+    Path module = Files.writeString(
+        directory.resolve("module-info.java"), MODULE.formatted(logging + requires));
     Path source = Files.writeString(directory.resolve("App.java"), APPLICATION.formatted(beans));
     Path classes = directory.resolve("classes");
     runTool("javac", "-proc:none", "-p", path, "-d", classes, module, source);
