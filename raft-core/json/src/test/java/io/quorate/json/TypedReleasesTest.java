@@ -171,6 +171,7 @@ class TypedReleasesTest {
 
     assertThat(
             rehearse("data", compile(APP.replace(MORE, commands)), compile(APP)).problems())
+        .filteredOn(problem -> problem.kind().equals(RehearsalProblem.REMOVED_COMMAND))
         .anyMatch(problem -> problem.reason().contains("lacks Reset, Shift, Pay, which"));
   }
 
