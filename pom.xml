@@ -50,7 +50,7 @@
 
   <properties>
     <!-- The name in the manifests, in the log and in the output of the CLI. -->
-    <quorate.release>preview 9</quorate.release>
+    <quorate.release>preview 10</quorate.release>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
