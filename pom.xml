@@ -749,7 +749,7 @@
     </profile>
 
     <profile>
-      <!-- The guards of docs/compatibility.md. They build earlier releases from the git history. -->
+      <!-- The guards of docs/compatibility.md. They build the last release from the git history. -->
       <id>guards</id>
       <modules>
         <module>raft-examples/compatibility</module>

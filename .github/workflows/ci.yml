@@ -22,12 +22,12 @@ jobs:
         pass: >-
           ${{ fromJSON((github.event_name == 'push' || github.event_name == 'pull_request')
           && '["tests", "lint", "site", "slow", "guards", "spring", "benchmark", "browser", "coverage", "samples"]'
-          || '["campaigns", "history", "behaviour", "thorough", "fleet"]') }}
+          || '["campaigns", "thorough", "fleet"]') }}
     steps:
       - uses: actions/checkout@v7
         with:
-          # The guards build earlier releases from the history.
-          fetch-depth: ${{ (matrix.pass == 'guards' || matrix.pass == 'history' || matrix.pass == 'behaviour') && '0' || '1' }}
+          # The guards build the last release from the history.
+          fetch-depth: ${{ (matrix.pass == 'guards' || matrix.pass == 'thorough') && '0' || '1' }}
       - uses: actions/setup-java@v5
         if: matrix.pass == 'samples' || matrix.pass == 'campaigns' || matrix.pass == 'thorough'
         with:

@@ -14,7 +14,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
         with:
-          fetch-depth: 0 # The guards build earlier releases from the history.
+          fetch-depth: 0 # The guards build the last release from the history.
           persist-credentials: false
       - name: Check the version and the project's address
         run: |

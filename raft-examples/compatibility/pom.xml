@@ -13,7 +13,7 @@
 
   <artifactId>raft-compatibility</artifactId>
   <name>Quorate Compatibility</name>
-  <description>Tests of today's code against the jars of earlier releases; not published.</description>
+  <description>Tests of today's code against the jars of the last release; not published.</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -88,18 +88,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <dependency>
-      <groupId>com.github.siom79.japicmp</groupId>
-      <artifactId>japicmp</artifactId>
-      <version>0.27.0</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-launcher</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency> <!-- The guard of the API loads the interfaces of all classes of the starter. -->
+    <dependency> <!-- Classes of the starter implement its interfaces. -->
       <groupId>net.javacrumbs.shedlock</groupId>
       <artifactId>shedlock-core</artifactId>
       <version>${shedlock.version}</version>

@@ -44,7 +44,7 @@ class MeterPromiseTest {
     SimpleMeterRegistry registry = new SimpleMeterRegistry();
     meters.bindTo(registry);
     new Frozen(MODULE, list)
-        .assertKept(
+        .assertNamesKept(
             registry.getMeters().stream().map(meter -> describe(meter.getId())).toList());
   }
 

@@ -3,8 +3,6 @@ package io.quorate.compatibility;
 
 /** The use of the groups that a cluster has beside its ledgers, in a rolling upgrade. */
 interface FurtherGroups {
-  FurtherGroups NONE = new FurtherGroups() {};
-
   /** Runs once, while all servers have the old release. */
   default void begin() throws Exception {}
 
@@ -20,6 +18,6 @@ interface FurtherGroups {
   /** Writes and reads on all servers and clients. */
   default void check() throws Exception {}
 
-  /** Runs once, when all servers have today's release. */
+  /** Runs once, after the rollback of all servers. */
   default void end() throws Exception {}
 }

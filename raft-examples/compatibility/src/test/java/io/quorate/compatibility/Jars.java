@@ -9,25 +9,30 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.net.URI;
 import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
+import org.jspecify.annotations.Nullable;
 
-/** The class path of Quorate and its dependencies, as they are today or were in a release. */
+/**
+ * The class path of Quorate and its dependencies, as they are today or were in the last release.
+ */
 record Jars(String name, List<Path> classPath) {
   static final Path REPOSITORY = Path.of("../..").toAbsolutePath().normalize();
 
-  private static final Map<ReleaseRow, Jars> RELEASES = new HashMap<>();
+  private static final Path RELEASES = REPOSITORY.resolve("docs/compatibility.md");
+  private static final Pattern ROW = Pattern.compile("(?m)^\\| ([^|]+) \\| `([0-9a-f]{7,})` \\|$");
+
+  private static @Nullable Jars lastRelease;
 
   /** Returns the class path of this test, without the classes of the test itself. */
   static Jars today() {
@@ -42,40 +47,29 @@ record Jars(String name, List<Path> classPath) {
   }
 
   /**
-   * Returns the jars of a release, which {@code .ci/build-release} builds. To use finished jars,
-   * set the system property {@code quorate.releases} to a directory with a folder for each commit.
+   * Returns the jars of the last row in the table of releases, built by {@code .ci/build-release}.
    */
-  static synchronized Jars of(ReleaseRow release) throws IOException, InterruptedException {
-    Jars jars = RELEASES.get(release);
-    if (jars == null) {
-      String commit = release.commit();
-      String finished = System.getProperty("quorate.releases");
-      try (Stream<Path> files = Files.list(
-          finished == null
-              ? Path.of(runBuild(".ci/build-release", commit))
-              : Path.of(finished, commit))) {
-        jars = new Jars(
-            release.name(),
+  static synchronized Jars lastRelease() throws IOException, InterruptedException {
+    if (lastRelease == null) {
+      MatchResult row =
+          ROW.matcher(Files.readString(RELEASES)).results().reduce((a, b) -> b).orElseThrow();
+      List<String> build = new ArrayList<>(List.of("bash", ".ci/build-release", row.group(2)));
+      String mavenRepository = System.getProperty("localRepository"); // Surefire sets it.
+      if (mavenRepository != null) {
+        build.add("-Dmaven.repo.local=" + mavenRepository);
+      }
+      try (Stream<Path> files = Files.list(Path.of(inRepository(build).strip()))) {
+        lastRelease = new Jars(
+            row.group(1).replace(' ', '-'),
             files.filter(file -> file.toString().endsWith(".jar")).sorted().toList());
       }
-      RELEASES.put(release, jars);
     }
-    return jars;
-  }
-
-  /** Runs a script that calls Maven, with these arguments, and returns its output. */
-  static String runBuild(String... words) throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(List.of("bash"));
-    command.addAll(List.of(words));
-    String mavenRepository = System.getProperty("localRepository"); // Surefire sets it.
-    if (mavenRepository != null) {
-      command.add("-Dmaven.repo.local=" + mavenRepository);
-    }
-    return inRepository(command).strip();
+    return lastRelease;
   }
 
   /** Runs a command at the top of the repository, and returns its standard output. */
-  static String inRepository(List<String> command) throws IOException, InterruptedException {
+  private static String inRepository(List<String> command)
+      throws IOException, InterruptedException {
     Path errors = Files.createTempFile("quorate", ".log");
     try {
       Process process = new ProcessBuilder(command)
@@ -127,15 +121,6 @@ record Jars(String name, List<Path> classPath) {
       }
     }
     return classes;
-  }
-
-  /** Returns a class loader that sees only these jars and the JDK. */
-  URLClassLoader newLoader() throws IOException {
-    List<URL> urls = new ArrayList<>();
-    for (Path entry : classPath) {
-      urls.add(entry.toUri().toURL());
-    }
-    return new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
   }
 
   /** Returns the value for the option {@code -cp}. */

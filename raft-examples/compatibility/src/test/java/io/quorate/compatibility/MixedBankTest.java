@@ -11,9 +11,8 @@ import io.quorate.compatibility.ledger.LedgerServer;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * A bank in SQLite changes its release one server at a time, while all servers write. They keep the
@@ -23,19 +22,17 @@ class MixedBankTest {
   @TempDir(cleanup = ON_SUCCESS)
   private Path directory;
 
-  @ParameterizedTest
-  @MethodSource("io.quorate.compatibility.ReleaseRow#recent")
-  void anUpgradeAndARollback(ReleaseRow row) throws Exception {
-    Path classes = compile(Jars.of(row));
-    thereAndBack(Jars.of(row).with(classes), Jars.today().with(classes));
+  @Test
+  void anUpgradeAndARollback() throws Exception {
+    Path classes = compile(Jars.lastRelease());
+    thereAndBack(Jars.lastRelease().with(classes), Jars.today().with(classes));
   }
 
   @Tag("nightly")
-  @ParameterizedTest
-  @MethodSource("io.quorate.compatibility.ReleaseTwinTest#releases")
-  void aDatabaseThatTodaysCodeHasCreatedGoesBackToo(ReleaseRow row) throws Exception {
-    Path classes = compile(Jars.of(row));
-    thereAndBack(Jars.today().with(classes), Jars.of(row).with(classes));
+  @Test
+  void aDatabaseThatTodaysCodeHasCreatedGoesBackToo() throws Exception {
+    Path classes = compile(Jars.lastRelease());
+    thereAndBack(Jars.today().with(classes), Jars.lastRelease().with(classes));
   }
 
   private Path compile(Jars release) throws Exception {
@@ -69,7 +66,7 @@ class MixedBankTest {
 
     cluster.transfer("n3", "n3");
     cluster.stop("n2");
-    cluster.compactBeyondStoppedServer("n1", "n3");
+    cluster.compactBeyondStoppedServer(0, "n1", "n3");
     cluster.start("n2", next);
     compareBooks(cluster);
 

@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.compatibility;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.compatibility.ledger.Console;
 import io.quorate.transport.netty.loopback.LoopbackPorts;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +29,20 @@ final class MixedCluster implements AutoCloseable {
   /** Refusals of a transfer, of a change of the voters, and of a backup. */
   private static final List<String> BUSY = List.of(
       "TransferFailedException", "which do not answer", "no server that can take one has answered");
+
+  /** The commands of docs/operate/security.md. */
+  private static final String ISSUE_CERTIFICATES = """
+      certificate() { openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes "$@"; }
+      certificate -subj /CN=authority -keyout ca.key -out ca.crt
+      issue() {
+        mkdir "$1"
+        certificate -CA ca.crt -CAkey ca.key -addext basicConstraints=CA:false -subj "/CN=$1" \
+          -addext "subjectAltName=$2" -keyout "$1/tls.key" -out "$1/tls.crt"
+        cp ca.crt "$1"
+      }
+      for server in n1 n2 n3; do issue $server DNS:$server; done
+      issue operator URI:quorate:operator
+      """;
 
   private record Member(String writer, Program program) {}
 
@@ -53,6 +70,17 @@ final class MixedCluster implements AutoCloseable {
 
   Writes writes() {
     return writes;
+  }
+
+  /** Issues the certificates with which all processes that start from now on use mutual TLS. */
+  void enableTls() throws IOException, InterruptedException {
+    Path tls = Files.createDirectory(directory.resolve(Console.TLS));
+    Process openssl = new ProcessBuilder("bash", "-ec", ISSUE_CERTIFICATES)
+        .directory(tls.toFile())
+        .redirectErrorStream(true)
+        .start();
+    String output = new String(openssl.getInputStream().readAllBytes(), UTF_8);
+    assertThat(openssl.waitFor()).as(output).isZero();
   }
 
   /** Starts one of the {@link #SERVERS} with the data that it has, or a client with this name. */
@@ -88,6 +116,13 @@ final class MixedCluster implements AutoCloseable {
   /** Waits until each running process has written to each group. */
   void awaitProgress() throws InterruptedException {
     writes.awaitProgress(running.values().stream().map(Member::writer).toList());
+  }
+
+  /** Waits until each running process has written to a group, which need not be a ledger. */
+  void awaitProgress(int group) throws InterruptedException {
+    for (Member member : running.values()) {
+      writes.awaitCommands(member.writer(), group, 1);
+    }
   }
 
   /** Waits for a condition, while the processes go on writing. */
@@ -137,12 +172,13 @@ final class MixedCluster implements AutoCloseable {
   }
 
   /** Lets these servers drop the entries that a stopped one needs, so that it gets a snapshot. */
-  void compactBeyondStoppedServer(String... servers) throws Exception {
-    awaitProgress();
+  void compactBeyondStoppedServer(int group, String... servers) throws Exception {
+    awaitProgress(group);
     for (String server : servers) {
-      long index = Long.parseLong(ask(server, "snapshot", 0));
+      long index = Long.parseLong(ask(server, "snapshot", group));
       await(
-          server + " has compacted its log", () -> Long.parseLong(ask(server, "first", 0)) > index);
+          server + " has compacted its log",
+          () -> Long.parseLong(ask(server, "first", group)) > index);
     }
   }
 
@@ -158,6 +194,9 @@ final class MixedCluster implements AutoCloseable {
     List<String> arguments = new ArrayList<>(List.of("io.quorate.cli.Quorate"));
     arguments.addAll(List.of(words));
     arguments.addAll(List.of("--cluster=ledger", "--server=" + addresses, "--timeout=60"));
+    if (Files.exists(directory.resolve(Console.OPERATOR))) {
+      arguments.add("--tls=" + Console.OPERATOR);
+    }
     return new Program("quorate", jars, directory, line -> false, arguments);
   }
 

@@ -20,15 +20,15 @@ import java.util.TreeMap;
  * lock.
  */
 final class Office implements FurtherGroups {
-  /** The answers for a known key without a result. Preview 3 and all clients give the first one. */
+  /** The answers for a known key without a result. A client gives the first one. */
   private static final List<String> LOST_RESULT = List.of(
       "failed io.quorate.OutcomeUnknownException: the cluster has handled the command, but no longer knows its result",
       "failed io.quorate.OutcomeUnknownException: the cluster has applied the first command with this key, but no longer knows its result");
 
-  private final MixedCluster cluster;
+  /** The version of the structures. */
+  private static final String VERSION = "3";
 
-  /** The version of the structures, which an upgrade alone must not raise. */
-  private String version;
+  private final MixedCluster cluster;
 
   /** The commands in the database. Each is also its own key. */
   private final List<String> invoices = new ArrayList<>();
@@ -39,20 +39,8 @@ final class Office implements FurtherGroups {
   /** Number of commands that a stopped server can get only by a snapshot. */
   private int compacted;
 
-  Office(MixedCluster cluster, int version) {
+  Office(MixedCluster cluster) {
     this.cluster = cluster;
-    this.version = String.valueOf(version);
-  }
-
-  /** Raises the version of the structures, as soon as all servers have announced their support. */
-  void raiseTo(int next) throws Exception {
-    if (version.equals(String.valueOf(next))) {
-      return;
-    }
-    version = String.valueOf(next);
-    cluster.await(
-        "the version rises",
-        () -> cluster.attempt("n1", "raise", STRUCTURES, version).startsWith("ok"));
   }
 
   /** Returns the entries that the map must have. */
@@ -66,8 +54,8 @@ final class Office implements FurtherGroups {
     invoices.add("first");
     for (String server : SERVERS) {
       cluster.await(
-          server + " has version " + version + " of the structures",
-          () -> cluster.ask(server, "version", STRUCTURES).equals(version));
+          server + " has version " + VERSION + " of the structures",
+          () -> cluster.ask(server, "version", STRUCTURES).equals(VERSION));
     }
     fence = cluster.ask(OLD_CLIENT, "lock", STRUCTURES);
     cluster.ask(NEW_CLIENT, "wait", STRUCTURES);
@@ -123,7 +111,7 @@ final class Office implements FurtherGroups {
     for (String server : SERVERS) {
       assertThat(cluster.ask(server, "version", STRUCTURES))
           .as("the version of the structures on %s", server)
-          .isEqualTo(version);
+          .isEqualTo(VERSION);
       for (int group : List.of(INVOICES, STRUCTURES)) {
         assertThat(cluster.ask(server, "findings", group)).doesNotContain("state-differs");
       }

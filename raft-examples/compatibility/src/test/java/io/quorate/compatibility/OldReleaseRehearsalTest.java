@@ -14,30 +14,16 @@ import io.quorate.rehearsal.RehearsalReport;
 import io.quorate.rehearsal.Release;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/** The driver of a rehearsal must run on the jars of each release. */
+/** The driver of a rehearsal must run on the jars of the last release. */
 class OldReleaseRehearsalTest {
   @TempDir
   private Path directory;
 
-  @Tag("nightly")
-  @ParameterizedTest
-  @MethodSource("io.quorate.compatibility.ReleaseRow#earlier")
-  void aProgramOfAnEarlierReleaseIsRehearsedBesideTodays(ReleaseRow row) throws Exception {
-    rehearse(row);
-  }
-
-  @ParameterizedTest
-  @MethodSource("io.quorate.compatibility.ReleaseRow#recent")
-  void aProgramOfARecentReleaseIsRehearsedBesideTodays(ReleaseRow row) throws Exception {
-    rehearse(row);
-  }
-
-  private void rehearse(ReleaseRow row) throws Exception {
+  @Test
+  void aProgramOfTheLastReleaseIsRehearsedBesideTodays() throws Exception {
     NodeId self = new NodeId("a");
     Path data = directory.resolve("data");
     try (var node = RaftNode.builder((Entry<String> entry) -> entry.index(), Codec.utf8())
@@ -49,7 +35,7 @@ class OldReleaseRehearsalTest {
         node.propose("command-" + i).join();
       }
     }
-    Jars jars = Jars.of(row);
+    Jars jars = Jars.lastRelease();
     Path classes = jars.compile(LedgerServer.class, directory.resolve("classes"));
     Release old = Release.of(jars.with(classes).asOption())
         .stateMachine(LedgerServer.class.getPackageName() + ".Ledger")

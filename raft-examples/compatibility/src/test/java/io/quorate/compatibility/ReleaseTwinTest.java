@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * {@link RandomSql} has the same outcomes, rows, rowids and digests today as in a release, so that
- * old logs replay and mixed clusters agree. Nothing is sorted, because a query plan decides rowids.
+ * {@link RandomSql} has the same outcomes, rows, rowids and digests today as in the last release,
+ * so that old logs replay and mixed clusters agree. Nothing is sorted, because a query plan decides
+ * rowids.
  *
  * <p>The system property {@code commands} sets the size, and {@code first} the first seed.
  */
@@ -26,25 +26,19 @@ class ReleaseTwinTest {
   @TempDir(cleanup = ON_SUCCESS)
   private Path directory;
 
-  static List<ReleaseRow> releases() throws IOException {
-    return ApiTest.releasesWith("raft-sqlite");
-  }
-
-  @ParameterizedTest
-  @MethodSource("io.quorate.compatibility.ReleaseRow#recent")
-  void aSampleAgrees(ReleaseRow row) throws Exception {
-    compare(row, Integer.getInteger("commands", 1000));
+  @Test
+  void aSampleAgrees() throws Exception {
+    compare(Integer.getInteger("commands", 1000));
   }
 
   @Tag("nightly")
-  @ParameterizedTest
-  @MethodSource("releases")
-  void manyCommandsAgree(ReleaseRow row) throws Exception {
-    compare(row, Integer.getInteger("commands", 20_000));
+  @Test
+  void manyCommandsAgree() throws Exception {
+    compare(Integer.getInteger("commands", 20_000));
   }
 
-  private void compare(ReleaseRow row, int commands) throws Exception {
-    Jars release = Jars.of(row);
+  private void compare(int commands) throws Exception {
+    Jars release = Jars.lastRelease();
     Path classes = release.compile(SqlConsole.class, directory.resolve("classes"));
     Map<String, Integer> outcomes = new TreeMap<>();
     try (Program old = start(release.with(classes));
@@ -56,13 +50,13 @@ class ReleaseTwinTest {
         Run run = twins.run(script);
         if (run.differs()) {
           throw new AssertionError(
-              "SQL has another effect than in " + row + ". Repeat it with -Dfirst=" + seed + "\n"
-                  + twins.shrink(run) + "\nThe logs are in " + directory);
+              "SQL has another effect than in " + release + ". Repeat it with -Dfirst=" + seed
+                  + "\n" + twins.shrink(run) + "\nThe logs are in " + directory);
         }
         run.answers().forEach(answer -> outcomes.merge(answer.split(" ", 3)[1], 1, Integer::sum));
       }
     }
-    System.out.println(row + ": " + outcomes);
+    System.out.println(release + ": " + outcomes);
     assertThat(outcomes).containsKeys("violated", "failed");
     assertThat(outcomes.get("applied")).isGreaterThan(commands / 2);
   }

@@ -10,126 +10,62 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.io.CleanupMode.ON_SUCCESS;
 
 import io.quorate.compatibility.Writes.Write;
-import io.quorate.compatibility.discovery.DiscoveryClient;
-import io.quorate.compatibility.discovery.DiscoveryServer;
 import io.quorate.compatibility.ledger.LedgerClient;
 import io.quorate.compatibility.ledger.LedgerServer;
 import io.quorate.compatibility.office.OfficeClient;
 import io.quorate.compatibility.office.OfficeServer;
-import io.quorate.compatibility.reception.ReceptionClient;
-import io.quorate.compatibility.reception.ReceptionServer;
-import io.quorate.compatibility.registry.RegistryClient;
-import io.quorate.compatibility.registry.RegistryServer;
-import java.io.IOException;
+import io.quorate.compatibility.typed.NotesServer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Processes of each release work beside today's. The application is compiled once, against the old
- * jars. All servers and a client of each release write during the whole test, and only the commands
- * of a server that stops may fail.
+ * Processes of the last release work beside today's. The application is compiled once, against the
+ * old jars. All servers and a client of each release write during the whole test, and only the
+ * commands of a server that stops may fail.
  */
 class RollingUpgradeTest {
   @TempDir(cleanup = ON_SUCCESS)
   private Path directory;
 
-  private FurtherGroups further = FurtherGroups.NONE;
+  private List<FurtherGroups> further = List.of();
   private String step = "";
 
-  static List<ReleaseRow> earlierWithRegistrations() throws IOException {
-    return ReleaseRow.since("preview-6").stream()
-        .filter(ReleaseRow.earlier()::contains)
-        .toList();
-  }
-
-  @Tag("nightly")
-  @ParameterizedTest(name = "{0} group(s)")
-  @ValueSource(ints = {1, 3})
-  @DisplayName("servers of preview 2 are upgraded one by one under load, and one of them goes back")
-  void upgrade(int groups) throws Exception {
-    Jars release = Jars.of(ReleaseRow.named("preview-2"));
+  @Test
+  @DisplayName("servers with one group are upgraded one by one under load, and go back")
+  void oneGroup() throws Exception {
+    Jars release = Jars.lastRelease();
     Path classes = release.compile(LedgerServer.class, directory.resolve("classes"));
-    try (var cluster =
-        new MixedCluster(directory, groups, LedgerServer.class, LedgerClient.class)) {
+    try (var cluster = new MixedCluster(directory, 1, LedgerServer.class, LedgerClient.class)) {
       upgradeFrom(release, classes, cluster);
     }
   }
 
   @Test
-  @Tag("nightly")
-  @DisplayName("servers of preview 3 also keep a database, keys and a held lock")
-  void upgradeWithOffice() throws Exception {
-    Jars release = Jars.of(ReleaseRow.named("preview-3"));
-    Path classes = compileOffice(release);
+  @DisplayName("so do servers with TLS, a database, keys, the structures and a typed service")
+  void allFeatures() throws Exception {
+    Jars release = Jars.lastRelease();
+    Path classes = release.compile(LedgerServer.class, directory.resolve("classes"));
+    release.with(classes).compile(NotesServer.class, classes);
+    release.with(classes).compile(OfficeServer.class, classes);
     try (var cluster = new MixedCluster(directory, 2, OfficeServer.class, OfficeClient.class)) {
-      further = new Office(cluster, 1);
+      cluster.enableTls();
+      Office office = new Office(cluster);
+      further = List.of(
+          office,
+          new Handles(cluster, office),
+          new Registrations(cluster),
+          new TypedGroup(cluster, OfficeServer.NOTES));
       upgradeFrom(release, classes, cluster);
     }
   }
 
-  @Test
-  @Tag("nightly")
-  @DisplayName("servers of preview 4 also keep handles and listeners")
-  void upgradeWithHandles() throws Exception {
-    Jars release = Jars.of(ReleaseRow.named("preview-4"));
-    Path classes = compileOffice(release);
-    release.with(classes).compile(ReceptionServer.class, classes);
-    try (var cluster =
-        new MixedCluster(directory, 2, ReceptionServer.class, ReceptionClient.class)) {
-      further = new OfficeWithHandles(cluster, 2);
-      upgradeFrom(release, classes, cluster);
-    }
-  }
-
-  @Test
-  @Tag("nightly")
-  @DisplayName("servers of preview 5 also keep ephemeral entries")
-  void upgradeWithRegistry() throws Exception {
-    Jars release = Jars.of(ReleaseRow.named("preview-5"));
-    Path classes = compileOffice(release);
-    release.with(classes).compile(ReceptionServer.class, classes);
-    release.with(classes).compile(RegistryServer.class, classes);
-    try (var cluster = new MixedCluster(directory, 2, RegistryServer.class, RegistryClient.class)) {
-      further = new OfficeWithRegistry(cluster);
-      upgradeFrom(release, classes, cluster);
-    }
-  }
-
-  @Tag("nightly")
-  @ParameterizedTest
-  @MethodSource("earlierWithRegistrations")
-  @DisplayName("servers of a later release also keep registrations")
-  void upgradeEarlierWithDiscovery(ReleaseRow row) throws Exception {
-    upgradeWithDiscovery(row);
-  }
-
-  @ParameterizedTest
-  @MethodSource("io.quorate.compatibility.ReleaseRow#recent")
-  @DisplayName("servers of the last release keep all of these")
-  void upgradeWithDiscovery(ReleaseRow row) throws Exception {
-    Jars release = Jars.of(row);
-    Path classes = compileOffice(release);
-    release.with(classes).compile(ReceptionServer.class, classes);
-    release.with(classes).compile(RegistryServer.class, classes);
-    release.with(classes).compile(DiscoveryServer.class, classes);
-    try (var cluster =
-        new MixedCluster(directory, 2, DiscoveryServer.class, DiscoveryClient.class)) {
-      further = new OfficeWithRegistry(cluster);
-      upgradeFrom(release, classes, cluster);
-    }
-  }
-
-  private Path compileOffice(Jars release) throws IOException {
-    Path classes = release.compile(LedgerServer.class, directory.resolve("classes"));
-    return release.with(classes).compile(OfficeServer.class, classes);
+  private void inFurtherGroups(ThrowingConsumer<FurtherGroups> action) {
+    further.forEach(action);
   }
 
   private void upgradeFrom(Jars release, Path application, MixedCluster cluster) throws Exception {
@@ -151,7 +87,7 @@ class RollingUpgradeTest {
     cluster.start(OLD_CLIENT, old);
     cluster.start(NEW_CLIENT, today);
     cluster.awaitProgress();
-    further.begin();
+    inFurtherGroups(FurtherGroups::begin);
     useClient(cluster, NEW_CLIENT, OLD_CLIENT);
     useTool(cluster, today, OLD_CLIENT);
 
@@ -180,7 +116,7 @@ class RollingUpgradeTest {
 
     step = "the old leader n3 is closed and upgraded";
     cluster.transfer(OLD_CLIENT, "n3");
-    further.lead("n1", "n3");
+    inFurtherGroups(groups -> groups.lead("n1", "n3"));
     cluster.stop("n3");
     cluster.start("n3", today);
     cluster.awaitProgress();
@@ -201,7 +137,15 @@ class RollingUpgradeTest {
     cluster.start("n3", today);
     cluster.awaitProgress();
     checkLedgers(cluster);
-    further.end();
+
+    for (String server : SERVERS) {
+      step = server + " goes back in the rollback of all servers";
+      cluster.stop(server);
+      cluster.start(server, old);
+      cluster.awaitProgress();
+    }
+    checkLedgers(cluster);
+    inFurtherGroups(FurtherGroups::end);
   }
 
   /** Restarts a server after the others have compacted the entries that it needs next. */
@@ -218,10 +162,10 @@ class RollingUpgradeTest {
         takeSnapshots(cluster, other);
       }
     }
-    further.leaveBehind(server);
+    inFurtherGroups(groups -> groups.leaveBehind(server));
     cluster.start(server, jars);
     cluster.awaitProgress();
-    further.checkRestored(server);
+    inFurtherGroups(groups -> groups.checkRestored(server));
     for (int group = 0; group < cluster.groups(); group++) {
       assertThat(Integer.parseInt(cluster.ask(server, "restored", group)))
           .as("commands in the snapshot that %s has received for group %d", server, group)
@@ -241,7 +185,7 @@ class RollingUpgradeTest {
   /** Lets a follower send each kind of request to a leader of the other release. */
   private void follow(MixedCluster cluster, String leader, String follower) throws Exception {
     cluster.transfer(follower, leader);
-    further.lead(follower, leader);
+    inFurtherGroups(groups -> groups.lead(follower, leader));
     cluster.awaitProgress();
     administer(cluster, follower, follower);
     checkLedgers(cluster);
@@ -310,10 +254,7 @@ class RollingUpgradeTest {
       try (Program tool = cluster.tool(jars, words)) {
         int code = tool.awaitEnd();
         String log = tool.logEnd();
-        // Preview 2 finds no value in an empty list of reports.
-        boolean isUnanswered = MixedCluster.isRefusalOfBusyServer(log)
-            || (jars.name().equals("preview-2") && log.contains("No value present"));
-        if (!isUnanswered || deadline - System.nanoTime() < 0) {
+        if (!MixedCluster.isRefusalOfBusyServer(log) || deadline - System.nanoTime() < 0) {
           assertThat(code).as(log).isIn(codes);
           return tool.output();
         }
@@ -323,7 +264,7 @@ class RollingUpgradeTest {
 
   /** Checks that every process reads each acknowledged command once, and in the same order. */
   private void checkLedgers(MixedCluster cluster) throws Exception {
-    further.check();
+    inFurtherGroups(FurtherGroups::check);
     for (int group = 0; group < cluster.groups(); group++) {
       String before = "";
       for (String reader : PROCESSES) {

@@ -16,8 +16,6 @@ import jdk.jfr.EventType;
 import jdk.jfr.ValueDescriptor;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The promise of names that no quick run shows completely. A finding needs a fault that lasts for
@@ -28,13 +26,12 @@ class NamesTest {
   private static final Set<String> FIELDS_OF_THE_JDK =
       Set.of("startTime", "duration", "eventThread", "stackTrace");
 
-  @ParameterizedTest
-  @ValueSource(strings = {"raft-core", "raft-transport-netty", "raft-transport-netty/cli"})
+  @Test
   @DisplayName("findings keep their names")
-  void keepsTheFindings(String module) throws IOException {
+  void keepsTheFindings() throws IOException {
     List<String> kinds = Stream.of(FindingKind.values()).map(FindingKind::id).toList();
 
-    new Promise(module, "findings.txt").check(kinds);
+    new Promise("raft-core", "findings.txt").check(kinds);
   }
 
   @Test

@@ -19,6 +19,7 @@ import io.quorate.ReadTimeoutException;
 import io.quorate.StateMachine;
 import io.quorate.UnavailableException;
 import io.quorate.fixtures.Await;
+import io.quorate.fixtures.DocumentedNames;
 import io.quorate.fixtures.Frozen;
 import io.quorate.micrometer.RaftMeters;
 import io.quorate.structures.LimitExceededException;
@@ -111,7 +112,9 @@ class StarterPromiseTest {
       }
     }
 
-    new Frozen(FrozenShop.MODULE, "properties.txt").assertKept(facts);
+    // The metadata shows each property to users, also one that the manual does not spell out.
+    new Frozen(FrozenShop.MODULE, "properties.txt")
+        .assertKept(facts, DocumentedNames.ofLastRelease()::hasUpgradeStep);
   }
 
   @Test
@@ -145,7 +148,7 @@ class StarterPromiseTest {
             "quorate.data-directory=" + data.toString().replace('\\', '/')),
         "without a quorum");
 
-    new Frozen(FrozenShop.MODULE, "routes.txt").assertKept(facts);
+    new Frozen(FrozenShop.MODULE, "routes.txt").assertNamesKept(facts);
   }
 
   private ConfigurableApplicationContext start(String... properties) {

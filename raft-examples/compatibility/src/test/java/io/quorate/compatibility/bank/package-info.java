@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The bank of the guide to SQLite as a server, written against preview 7. */
+/** The bank of the guide to SQLite as a server. */
 @NullMarked
 package io.quorate.compatibility.bank;
 

@@ -5,9 +5,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.Applied;
 import io.quorate.RaftException;
+import io.quorate.model.NodeId;
+import io.quorate.transport.netty.NettyTransport;
+import io.quorate.transport.netty.RaftClient;
+import io.quorate.transport.netty.Tls;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -27,6 +33,11 @@ public final class Console {
   public static final String CLUSTER = "ledger";
   public static final Duration TIMEOUT = Duration.ofSeconds(60);
 
+  /** The folder with a folder of certificates for each server and for the {@link #OPERATOR}. */
+  public static final String TLS = "tls";
+
+  public static final Path OPERATOR = Path.of(TLS, "operator");
+
   /** Pause between two commands of a writer, which leaves CPU for the starting processes. */
   public static final Duration PAUSE = Duration.ofMillis(20);
 
@@ -41,6 +52,20 @@ public final class Console {
   }
 
   private Console() {}
+
+  /** Returns the transport of a server, with TLS if the test has issued certificates. */
+  public static NettyTransport transport(NodeId self, String address) throws IOException {
+    var builder = NettyTransport.builder(CLUSTER, self).listen(address);
+    Path tls = Path.of(TLS, self.value());
+    return (Files.exists(tls) ? builder.tls(Tls.mutual(tls)) : builder).build();
+  }
+
+  /** Lets a client reach a group at these addresses, as an operator if the cluster has TLS. */
+  public static <C, R> RaftClient.Builder<C, R> connect(
+      RaftClient.Builder<C, R> client, String addresses, int group) {
+    client.servers(addresses.split(",", -1)).group(group).timeout(TIMEOUT);
+    return Files.exists(OPERATOR) ? client.tls(Tls.mutual(OPERATOR)) : client;
+  }
 
   /**
    * Answers requests until the input ends.

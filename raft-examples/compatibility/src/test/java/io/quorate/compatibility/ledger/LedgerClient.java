@@ -26,11 +26,8 @@ public final class LedgerClient {
   public static void serve(String[] args, Console.Operations further) throws IOException {
     List<RaftClient<String, Long>> clients = new ArrayList<>();
     for (int group = 0; group < Integer.parseInt(args[1]); group++) {
-      RaftClient<String, Long> client = RaftClient.builder(
-              Console.CLUSTER, Codec.utf8(), Codec.int64())
-          .servers(args[2].split(",", -1))
-          .group(group)
-          .timeout(Console.TIMEOUT)
+      RaftClient<String, Long> client = Console.connect(
+              RaftClient.builder(Console.CLUSTER, Codec.utf8(), Codec.int64()), args[2], group)
           .build();
       clients.add(client);
       Console.startLoad(args[0], group, Console.PAUSE, client::propose);

@@ -50,9 +50,7 @@ public final class LedgerServer {
       seeds.put(NodeId.of("n" + (seeds.size() + 1)), address);
     }
     NodeId self = NodeId.of(args[3]);
-    NettyTransport transport = NettyTransport.builder(Console.CLUSTER, self)
-        .listen(seeds.getOrDefault(self, ""))
-        .build();
+    NettyTransport transport = Console.transport(self, seeds.getOrDefault(self, ""));
     Path data = Path.of(self.value());
     LedgerServer process = new LedgerServer();
     if (groups == 1) {

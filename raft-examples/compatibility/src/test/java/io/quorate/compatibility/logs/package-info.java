@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Programs that use a segment log with many groups, with today's jars or those of preview 4. */
+/** A program that uses a segment log with many groups. */
 @NullMarked
 package io.quorate.compatibility.logs;
 

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** The operations on the structures, which servers and clients share. */
-public final class Desk implements Operations {
-  public static final String NOTES = "notes";
+final class Desk implements Operations {
+  static final String NOTES = "notes";
 
   /** A holder survives pauses of half this time, and renews its lease during the test. */
   static final Duration LEASE = Duration.ofSeconds(90);
@@ -20,7 +20,7 @@ public final class Desk implements Operations {
   private final ReplicatedMap<String> map;
   private final CompletableFuture<Long> granted = new CompletableFuture<>();
 
-  public Desk(Structures structures) {
+  Desk(Structures structures) {
     lock = structures.lock("desk");
     map = structures.map(NOTES);
   }

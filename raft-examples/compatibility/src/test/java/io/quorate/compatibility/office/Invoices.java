@@ -30,7 +30,6 @@ final class Invoices implements DurableStateMachine<String, Long> {
   private final List<String> commands = new ArrayList<>();
   private StatePosition position = StatePosition.NONE;
   private int restored;
-  volatile Runnable onSync = () -> {};
 
   Invoices(Path directory) throws IOException {
     files = StateDirectory.open(directory);
@@ -87,9 +86,7 @@ final class Invoices implements DurableStateMachine<String, Long> {
   }
 
   @Override
-  public void sync() {
-    onSync.run();
-  }
+  public void sync() {}
 
   @Override
   public Capture snapshot(StatePosition at) {

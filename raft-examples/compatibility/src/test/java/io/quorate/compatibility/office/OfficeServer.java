@@ -7,6 +7,7 @@ import io.quorate.RaftNode;
 import io.quorate.RaftServer;
 import io.quorate.compatibility.ledger.Console.Operations;
 import io.quorate.compatibility.ledger.LedgerServer;
+import io.quorate.compatibility.typed.NotesServer;
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
 import io.quorate.structures.Structures;
@@ -14,12 +15,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Function;
 
-/** A {@link LedgerServer} with two further groups. */
+/** A {@link LedgerServer} with three further groups. */
 public final class OfficeServer implements Operations {
   public static final int INVOICES = 100;
   public static final int STRUCTURES = 101;
+  public static final int NOTES = 102;
 
   /** Only the policy takes light snapshots. */
   private static final RaftConfig COMPACTING = LedgerServer.CONFIG.toBuilder()
@@ -33,9 +34,9 @@ public final class OfficeServer implements Operations {
   private final RaftNode<String, Long> database;
   private final Structures structures;
   private final Operations desk;
+  private final Operations notes;
 
-  private OfficeServer(RaftServer server, Function<Structures, Operations> desks)
-      throws IOException {
+  private OfficeServer(RaftServer server, String writer) throws IOException {
     invoices = new Invoices(Path.of(server.id() + "-invoices"));
     database = server
         .node(INVOICES, invoices, Codec.utf8())
@@ -45,22 +46,20 @@ public final class OfficeServer implements Operations {
         .query(Invoices.CONTENT, invoices::content)
         .start();
     structures = Structures.builder().lease(Desk.LEASE).clients().start(server, STRUCTURES);
-    desk = desks.apply(structures);
+    desk = new Registry(structures);
+    notes = NotesServer.start(writer, server, NOTES);
   }
 
   /** Takes the arguments of a {@link LedgerServer} with several groups. */
   public static void main(String[] args) throws IOException {
-    serve(args, Desk::new);
-  }
-
-  /** Runs the server with these operations on the structures. */
-  public static void serve(String[] args, Function<Structures, Operations> desks)
-      throws IOException {
-    LedgerServer.serve(args, server -> new OfficeServer(server, desks));
+    LedgerServer.serve(args, server -> new OfficeServer(server, args[0]));
   }
 
   @Override
   public Object run(String operation, int group, List<String> arguments) throws IOException {
+    if (group == NOTES) {
+      return notes.run(operation, group, arguments);
+    }
     RaftNode<?, ?> node = group == INVOICES ? database : structures.node();
     return switch (operation) {
       case "transfer" -> node.transferLeadership(NodeId.of(arguments.get(0))).join();
@@ -68,9 +67,6 @@ public final class OfficeServer implements Operations {
       case "first" -> node.status().firstIndex();
       case "last" -> node.status().lastIndex();
       case "version" -> node.status().configuration().version();
-      case "raise" ->
-        node.change(change -> change.version(Integer.parseInt(arguments.get(0))))
-            .join();
       case "findings" -> node.health().findings().stream().map(Finding::kind).toList();
       case "once" ->
         database.proposeOnce(arguments.get(0), arguments.get(1)).join().result();

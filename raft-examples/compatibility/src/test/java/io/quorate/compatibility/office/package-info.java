@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/**
- * The ledger together with a database, idempotency keys and the structures, which exist since
- * preview 3.
- */
+/** The ledger together with a database, idempotency keys, the structures and a typed service. */
 @NullMarked
 package io.quorate.compatibility.office;
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** A program that runs any SQL as commands, written against preview 7. */
+/** A program that runs any SQL as commands. */
 @NullMarked
 package io.quorate.compatibility.sql;
 

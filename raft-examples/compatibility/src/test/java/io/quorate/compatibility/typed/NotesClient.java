@@ -20,38 +20,36 @@ public final class NotesClient {
 
   /** Takes the arguments of a {@link LedgerClient} with one group. */
   public static void main(String[] args) throws IOException {
-    try (var client = Notes.SERVICE
-        .clientBuilder(Console.CLUSTER)
-        .servers(args[2].split(",", -1))
-        .timeout(Console.TIMEOUT)
-        .build()) {
-      serve(args[0], Notes.SERVICE.caller(client), Console.Operations.NONE);
-    }
+    Console.serve(1, start(args[0], args[2], 0), Console.Operations.NONE);
   }
 
-  /** Adds notes, whose texts are their keys, and answers requests until the input ends. */
-  static void serve(String writer, Caller<Notes> notes, Console.Operations others)
-      throws IOException {
+  /** Connects to a group, and returns the operations of this client. */
+  public static Console.Operations start(String writer, String addresses, int group) {
+    var client = Console.connect(Notes.SERVICE.clientBuilder(Console.CLUSTER), addresses, group)
+        .build();
+    return start(writer, group, Notes.SERVICE.caller(client), Console.Operations.NONE);
+  }
+
+  /** Begins to add notes, whose texts are their keys, and returns the operations of a caller. */
+  static Console.Operations start(
+      String writer, int group, Caller<Notes> notes, Console.Operations others) {
     Console.startLoad(
         writer,
-        0,
+        group,
         Console.PAUSE,
         text -> notes.callOnce(text, new Add(text, 0)).thenApply(at -> new Applied<>(at, 1, 1)));
-    Console.serve(
-        1,
-        (operation, group, words) -> switch (operation) {
-          case "add" -> add(notes, words);
-          case "content" -> notes.query(new Content()).join();
-          case "filed" -> notes.query(new Filed()).join();
-          case "stars" ->
-            notes
-                .watchUntilPresent(new FiledNote(Integer.parseInt(words.get(0))), Console.TIMEOUT)
-                .join()
-                .orElseThrow()
-                .stars();
-          default -> others.run(operation, group, words);
-        },
-        Console.Operations.NONE);
+    return (operation, same, words) -> switch (operation) {
+      case "add" -> add(notes, words);
+      case "content" -> notes.query(new Content()).join();
+      case "filed" -> notes.query(new Filed()).join();
+      case "stars" ->
+        notes
+            .watchUntilPresent(new FiledNote(Integer.parseInt(words.get(0))), Console.TIMEOUT)
+            .join()
+            .orElseThrow()
+            .stars();
+      default -> others.run(operation, group, words);
+    };
   }
 
   private static Object add(Caller<Notes> notes, List<String> words) {

@@ -1,22 +1,32 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.compatibility.typed;
 
+import io.quorate.RaftConfig;
+import io.quorate.RaftNode;
+import io.quorate.RaftServer;
 import io.quorate.compatibility.ledger.Console;
 import io.quorate.compatibility.ledger.LedgerServer;
+import io.quorate.json.Caller;
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
-import io.quorate.transport.netty.NettyTransport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A server of {@link Notes} that also adds notes all the time. A cluster begins with version 1. */
+/** A server of {@link Notes} that also adds notes all the time. */
 public final class NotesServer {
+  private static final RaftConfig CONFIG = LedgerServer.CONFIG.toBuilder()
+      .snapshots(
+          LedgerServer.CONFIG.snapshots().toBuilder().chunkBytes(16 << 10).build())
+      .build();
+
   private NotesServer() {}
 
-  /** Takes the arguments of a {@link LedgerServer} with one group. */
+  /**
+   * Takes the arguments of a {@link LedgerServer} with one group. A cluster begins with version 1.
+   */
   public static void main(String[] args) throws IOException {
     Map<NodeId, String> voters = new TreeMap<>();
     for (String address : args[2].split(",", -1)) {
@@ -27,25 +37,32 @@ public final class NotesServer {
     var machine = Notes.SERVICE.newStateMachine();
     var builder = machine
         .nodeBuilder()
-        .config(LedgerServer.CONFIG.toBuilder()
-            .snapshots(
-                LedgerServer.CONFIG.snapshots().toBuilder().chunkBytes(16 << 10).build())
-            .build())
-        .transport(NettyTransport.builder(Console.CLUSTER, self)
-            .listen(voters.getOrDefault(self, ""))
-            .build())
+        .config(CONFIG)
+        .transport(Console.transport(self, voters.getOrDefault(self, "")))
         .dataDirectory(data);
     try (var node = (Files.exists(data) ? builder.restart() : builder.bootstrap(voters)).start()) {
-      NotesClient.serve(
-          args[0], machine.caller(node), (operation, group, words) -> switch (operation) {
-            case "snapshot" -> node.snapshot().join().lastIncluded().index();
-            case "first" -> node.status().firstIndex();
-            case "transfer" -> node.transferLeadership(NodeId.of(words.get(0))).join();
-            case "raise" -> node.change(change -> change.version(2)).join().version();
-            case "findings" ->
-              node.health().findings().stream().map(Finding::kind).toList();
-            default -> throw new IllegalArgumentException(operation);
-          });
+      Console.serve(1, start(args[0], 0, machine.caller(node), node), Console.Operations.NONE);
     }
+  }
+
+  /** Starts the notes as a further group of a server, and returns their operations. */
+  public static Console.Operations start(String writer, RaftServer server, int group)
+      throws IOException {
+    var machine = Notes.SERVICE.newStateMachine();
+    var builder = server.node(group, machine, Notes.SERVICE.commandCodec());
+    var node = machine.configure(builder).config(CONFIG).start();
+    return start(writer, group, machine.caller(node), node);
+  }
+
+  private static Console.Operations start(
+      String writer, int group, Caller<Notes> caller, RaftNode<?, ?> node) {
+    return NotesClient.start(writer, group, caller, (operation, same, words) -> switch (operation) {
+      case "snapshot" -> node.snapshot().join().lastIncluded().index();
+      case "first" -> node.status().firstIndex();
+      case "transfer" -> node.transferLeadership(NodeId.of(words.get(0))).join();
+      case "raise" -> node.change(change -> change.version(2)).join().version();
+      case "findings" -> node.health().findings().stream().map(Finding::kind).toList();
+      default -> throw new IllegalArgumentException(operation);
+    });
   }
 }

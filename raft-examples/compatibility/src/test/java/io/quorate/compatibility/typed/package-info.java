@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** A typed service with its server and its client, written against preview 8. */
+/** A typed service with its server and its client. */
 @NullMarked
 package io.quorate.compatibility.typed;
 

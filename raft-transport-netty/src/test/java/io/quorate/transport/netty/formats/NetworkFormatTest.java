@@ -22,12 +22,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * This release understands the frames of each earlier one, and writes them in the same way. If that
+ * This release understands the frames of the last one, and writes them in the same way. If that
  * fails, "Add a fact" in docs/contribute/compatibility.md says what to do.
  */
 class NetworkFormatTest {
+  static Stream<Path> lastRelease() throws IOException {
+    return StoredFormats.file("frames.txt").files().stream().map(Path::getParent);
+  }
+
   @ParameterizedTest
-  @MethodSource("io.quorate.transport.netty.formats.StoredFormats#releases")
+  @MethodSource("lastRelease")
   @DisplayName("frames keep their bytes and their meaning")
   void frames(Path release) throws IOException, ProtocolException {
     List<SampleFrame> samples = SampleFrame.all();
@@ -44,7 +48,7 @@ class NetworkFormatTest {
   }
 
   @ParameterizedTest
-  @MethodSource("io.quorate.transport.netty.formats.StoredFormats#releases")
+  @MethodSource("lastRelease")
   @DisplayName("the fields of headers keep their numbers and types")
   void fields(Path release) throws IOException {
     assertThat(fields()).containsAll(Files.readAllLines(release.resolve("fields.txt")));

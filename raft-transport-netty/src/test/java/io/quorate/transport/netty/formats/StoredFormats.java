@@ -16,7 +16,8 @@ import java.util.List;
  *   fields.txt    fields of all headers, with their numbers and types
  * </pre>
  *
- * <p>The writers in raft-storage-rocksdb add the other archives.
+ * <p>Only the last release keeps the last two. The writers in raft-storage-rocksdb add the other
+ * archives.
  */
 final class StoredFormats {
   private StoredFormats() {}
