@@ -117,7 +117,7 @@
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
     <!-- For the other tests. With less inlining, that compiler leaves more of a small machine to them. -->
     <test.optimizer>-XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:MaxInlineLevel=9</test.optimizer>
-    <!-- For raft-testing, whose tests are only short in the default build. -->
+    <!-- For raft-testing and raft-checkers, whose tests are only short in the default build. -->
     <campaign.compiler>-XX:TieredStopAtLevel=1</campaign.compiler>
     <test.collector/>
     <!-- Further options for the JVMs of the tests. .ci/run sets them. -->
@@ -575,6 +575,7 @@
         <module>raft-transport-netty/cli</module>
         <module>raft-transport-netty/spring-boot-starter</module>
         <module>raft-storage-rocksdb</module>
+        <module>raft-examples/checkers</module>
         <module>raft-examples/system-tests</module>
       </modules>
     </profile>

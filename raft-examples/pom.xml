@@ -167,6 +167,12 @@
         </dependency>
         <dependency>
           <groupId>io.quorate</groupId>
+          <artifactId>raft-checkers</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.quorate</groupId>
           <artifactId>raft-structures</artifactId>
           <scope>test</scope>
         </dependency>

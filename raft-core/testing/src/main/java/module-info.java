@@ -14,7 +14,6 @@ module io.quorate.testing {
   exports io.quorate.testing;
   exports io.quorate.testing.contract;
   exports io.quorate.testing.history;
-  exports io.quorate.testing.misbehaviour;
   exports io.quorate.testing.state to
       io.quorate.json;
 }

@@ -25,7 +25,8 @@ final class RuleTable {
       "raft-core/testing",
       "raft-transport-netty",
       "raft-storage-rocksdb",
-      "raft-examples");
+      "raft-examples",
+      "raft-examples/checkers");
 
   private static final Pattern RULE = Pattern.compile("^([A-Z]\\d+) .*$");
   private static final Pattern EXEMPTION = Pattern.compile("^ +exempt  \\S.*$");

@@ -20,7 +20,6 @@ import io.quorate.structures.*;
 import io.quorate.testing.*;
 import io.quorate.testing.contract.*;
 import io.quorate.testing.history.*;
-import io.quorate.testing.misbehaviour.*;
 import io.quorate.transport.netty.*;
 import java.io.*;
 import java.nio.file.*;
@@ -203,14 +202,6 @@ abstract class ForLogStorageContract {
 abstract class ForTransportContract {
   static class MyFixture implements TransportContract.Fixture {
     public native Transport transport(NodeId self);
-  }
-}
-
-abstract class ForMisbehavingApplications {
-  static class MySurroundings implements Surroundings {
-    public native Transport transport(NodeId self);
-    public native LogStorage log(NodeId self);
-    public native SnapshotStore snapshots(NodeId self);
   }
 }
 

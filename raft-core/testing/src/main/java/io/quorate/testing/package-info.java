@@ -2,8 +2,7 @@
 /**
  * Test tools for state machines. A {@link io.quorate.testing.TestCluster} tests one situation that
  * you describe. A {@link io.quorate.testing.Simulation} searches for failures in thousands of
- * random situations (deterministic simulation testing). {@link io.quorate.testing.ScenarioMain}
- * plays scenario files.
+ * random situations (deterministic simulation testing).
  */
 @NullMarked
 package io.quorate.testing;

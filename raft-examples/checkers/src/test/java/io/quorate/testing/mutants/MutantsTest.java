@@ -21,7 +21,7 @@ class MutantsTest {
   void everyMutantIsFound() throws IOException, InterruptedException {
     String options = System.getProperty("mutants", "all");
     List<String> arguments = options.equals("all") ? List.of() : List.of(options.split(" "));
-    Path library = Path.of(System.getProperty("basedir", "."), "..");
+    Path library = Path.of(System.getProperty("basedir", "."), "../../raft-core");
     assertThat(MutantsMain.run(arguments, System.out, library))
         .as("the tests find enough mutants")
         .isTrue();

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.TestFactory;
  * turns that real servers use.
  */
 final class ScenarioTest {
-  private static final Path SCENARIOS = Path.of("../src/test/resources/scenarios");
+  private static final Path SCENARIOS = Path.of("../../raft-core/src/test/resources/scenarios");
 
   @TestFactory
   List<DynamicContainer> scenarios() throws IOException {

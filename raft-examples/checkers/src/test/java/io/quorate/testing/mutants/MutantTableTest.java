@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that each mutant of {@code mutants.txt} fits the current code. */
 class MutantTableTest {
-  private static final Path MODULE = Path.of(System.getProperty("basedir", "."), "..");
+  private static final Path MODULE = Path.of(System.getProperty("basedir", "."), "../../raft-core");
 
   private static List<Mutant> mutants = List.of();
   private final Sources sources = new Sources(MODULE);

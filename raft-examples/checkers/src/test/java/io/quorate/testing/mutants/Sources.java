@@ -22,7 +22,7 @@ final class Sources {
   private final Path module;
 
   /**
-   * Finds the sources. Both raft-core and raft-testing must be compiled.
+   * Finds the sources. raft-core, raft-testing and raft-checkers must be compiled.
    *
    * @param module directory of raft-core
    */
@@ -35,10 +35,14 @@ final class Sources {
     return Files.readString(root().resolve(mutant.file()));
   }
 
-  /** Returns all main sources of both modules and all scenarios, always in the same order. */
+  /** Returns all main sources of these modules and all scenarios, always in the same order. */
   List<Path> all() throws IOException {
     List<Path> all = new ArrayList<>();
-    for (Path folder : List.of(root(), testTools().resolve("src/main/java"), scenarios())) {
+    for (Path folder : List.of(
+        root(),
+        testTools().resolve("src/main/java"),
+        checkers().resolve("src/main/java"),
+        scenarios())) {
       try (var files = Files.walk(folder)) {
         files.filter(Files::isRegularFile).sorted().forEach(all::add);
       }
@@ -54,6 +58,10 @@ final class Sources {
     return module.resolve("testing");
   }
 
+  private Path checkers() {
+    return module.resolve("../raft-examples/checkers");
+  }
+
   Path scenarios() {
     return module.resolve("src/test/resources/scenarios");
   }
@@ -63,12 +71,13 @@ final class Sources {
     return module.resolve("target/mutants");
   }
 
-  /** Returns the class path for a search: the classes of both modules, and two libraries. */
+  /** Returns the class path for a search: the classes of the three modules, and two libraries. */
   String classPath() {
     return String.join(
         File.pathSeparator,
         module.resolve("target/classes").toString(),
         testTools().resolve("target/classes").toString(),
+        checkers().resolve("target/classes").toString(),
         ClassLocation.ofSlf4j().toString(),
         ClassLocation.of(Nullable.class).toString());
   }
@@ -77,7 +86,9 @@ final class Sources {
   String unitTests() {
     return Stream.concat(
             Stream.of(
-                module.resolve("target/test-classes"), testTools().resolve("target/test-classes")),
+                module.resolve("target/test-classes"),
+                testTools().resolve("target/test-classes"),
+                checkers().resolve("target/test-classes")),
             Stream.of(
                     "org.junit.jupiter.api.Test",
                     "org.junit.jupiter.engine.JupiterTestEngine",

@@ -21,7 +21,7 @@ class MutantSearchTest {
   @Test
   @Tag("thorough")
   void theUnitTestsPassOnTheClassPathOfASearch() throws Exception {
-    Sources sources = new Sources(Path.of(System.getProperty("basedir", "."), ".."));
+    Sources sources = new Sources(Path.of(System.getProperty("basedir", "."), "../../raft-core"));
 
     SearchResult result = searchIn(sources).run(Layer.UNIT_TESTS, sources.classPath(), scratch);
 
@@ -30,10 +30,11 @@ class MutantSearchTest {
 
   @Test
   void aFalseAlarmIsCheckedAgain() throws Exception {
-    Sources empty = new Sources(scratch);
+    Sources empty = new Sources(scratch.resolve("raft-core"));
     Files.createDirectories(empty.scenarios());
-    Files.createDirectories(scratch.resolve("src/main/java/io/quorate"));
-    Files.createDirectories(scratch.resolve("testing/src/main/java"));
+    Files.createDirectories(scratch.resolve("raft-core/src/main/java/io/quorate"));
+    Files.createDirectories(scratch.resolve("raft-core/testing/src/main/java"));
+    Files.createDirectories(scratch.resolve("raft-examples/checkers/src/main/java"));
     new SavedResults(empty.target().resolve("results"))
         .save("nothing", Layer.UNIT_TESTS, "", new SearchResult(true, "saved", 0, 0));
 

@@ -8,6 +8,7 @@ import io.quorate.fixtures.ClassLocation;
 import io.quorate.testing.Campaigns;
 import io.quorate.testing.ModelCheckMain;
 import io.quorate.testing.ScenarioMain;
+import io.quorate.testing.Simulation;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -33,7 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("clockless")
 final class ModelCheckerFindsTest {
   private static final Path SOURCES =
-      Path.of(System.getProperty("basedir", "."), "../src/main/java/io/quorate/core");
+      Path.of(System.getProperty("basedir", "."), "../../raft-core/src/main/java/io/quorate/core");
   private static final int MAX_STEPS = 40;
   private static final String STALE_READ = "linearizable reads";
 
@@ -228,6 +229,7 @@ final class ModelCheckerFindsTest {
       urls.add(folder.toUri().toURL());
     }
     urls.add(ClassLocation.of(RaftCore.class).toUri().toURL());
+    urls.add(ClassLocation.of(Simulation.class).toUri().toURL());
     urls.add(ClassLocation.of(ModelCheckMain.class).toUri().toURL());
     // Any other parent would find the unchanged modules first.
     URLClassLoader loader = new URLClassLoader(urls.toArray(URL[]::new), null);

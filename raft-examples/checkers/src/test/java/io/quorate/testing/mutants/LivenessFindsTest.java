@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("clockless")
 class LivenessFindsTest {
   private static final Path MODULE =
-      Path.of(System.getProperty("basedir", "."), "..").toAbsolutePath();
+      Path.of(System.getProperty("basedir", "."), "../../raft-core").toAbsolutePath();
 
   @ParameterizedTest
   @CsvSource({
