@@ -24,6 +24,9 @@ import java.util.function.Function;
  * <p>If too many are open, a new connection takes the place of the oldest one. So callers that send
  * only half a request cannot keep others out. Otherwise Kubernetes would get no answer, and restart
  * a server that is well.
+ *
+ * <p>The JDK's {@code HttpServer} cannot do that. Each half-sent request blocks one of its threads,
+ * and its limits on connections and times are properties of the whole JVM, and off by default.
  */
 public final class EndpointConnections implements AutoCloseable {
   private static final int MAX_OPEN = 16;
