@@ -31,15 +31,6 @@ final class Der {
     return read(ByteBuffer.wrap(bytes));
   }
 
-  /** Returns all elements in these bytes. */
-  static List<Der> all(byte[] bytes) {
-    List<Der> elements = new ArrayList<>();
-    for (ByteBuffer in = ByteBuffer.wrap(bytes); in.hasRemaining(); ) {
-      elements.add(read(in));
-    }
-    return elements;
-  }
-
   private static Der read(ByteBuffer in) {
     int start = in.position();
     require(in.remaining() >= 2);
@@ -96,7 +87,11 @@ final class Der {
   }
 
   List<Der> children() {
-    return all(content());
+    List<Der> elements = new ArrayList<>();
+    for (ByteBuffer in = ByteBuffer.wrap(content()); in.hasRemaining(); ) {
+      elements.add(read(in));
+    }
+    return elements;
   }
 
   Der child(int index) {

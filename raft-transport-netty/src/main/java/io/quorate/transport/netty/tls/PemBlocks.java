@@ -1,157 +1,68 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.tls;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.util.Objects.requireNonNull;
-
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds the blocks of a PEM file, and tells which ones somebody has commented out. In RFC 7468 a
- * marker is a line of its own. People also keep blocks in YAML, JSON and variables, so a block may
- * be indented, or be a value. Any other text before its marker switches it off, as in OpenSSL.
+ * Splits a PEM file into its blocks, because the JDK fails on a key beside a certificate, drops an
+ * indented block, and trusts one inside a comment of several lines.
+ *
+ * <p>A block that is commented out is skipped and not refused, because a running server keeps
+ * trusting its old CAs if it refuses a new file. What could be meant either way is refused.
  */
 final class PemBlocks {
-  /**
-   * A block.
-   *
-   * @param body the text between the markers. A block that is commented out has it only if the sole
-   *     reason is text before its marker that is no known sign of a comment.
-   * @param line number of the line in which the block begins
-   */
+  /** A block that begins in this line. One that is commented out has no body. */
   record Block(String type, String body, boolean isCommentedOut, int line) {}
 
-  /** Stands for the two characters {@code \n} in a string, which end no line of the file. */
-  private static final char ESCAPED_END = 0x0B;
+  private static final String BEGIN = "-----BEGIN ([A-Z0-9 ]+)-----";
+  private static final String SIGNS = "-----BEGIN|/\\*|<!--|<#";
 
-  private static final String LINE_ENDS = "\r\n";
-  private static final String ALL_ENDS = LINE_ENDS + ESCAPED_END;
-  private static final String DASHES = "-----";
+  private static final String COMMENTED_BODY = BEGIN + "(?=[\\w\\s+/=]*?\\n *+(?:[#;%!]|// ))";
+  private static final String LONG_COMMENT =
+      "(?<!\\S)(?>(?s)/\\*.*?\\*/|<!--.*?-->|<#.*?#>)(?!-(?!----BEGIN))";
+  private static final String LINE_COMMENT = "(?:[#;%!]|//)(?:(?!-----BEGIN)[^\\\\\\n\\x0B])*+\\n";
 
-  /** Byte order marks, no-break and zero-width spaces, and the end of a file of DOS, as bytes. */
-  private static final Pattern INVISIBLE =
-      Pattern.compile("\\xEF\\xBB\\xBF|\\xFF\\xFE|\\xFE\\xFF|\\xC2?\\xA0|\\xE2\\x80\\x8B|\\x1A");
+  /** A quote, a tag or an equals sign would make the block a value instead of a comment. */
+  private static final String BEHIND_TEXT = "(?:(?!" + SIGNS + "|= *+-)[^\\\\\\p{C}\\uFFFD])++"
+      + "(?<![\"'`\\[]|\\w>)" + BEGIN + " *+\\n";
 
-  private static final Map<String, String> COMMENT_ENDS =
-      Map.of("/*", "*/", "<!--", "-->", "<#", "#>");
+  private static final String BLOCK = "-----BEGIN (?<type>[A-Z0-9 ]+)-----"
+      + "(?<body>(?:(?!-----|\\n *+// )[-\\w \\n+/=:,])*+)-----END \\k<type>-----";
 
-  /** The marker of a block, or the beginning of a comment that may have several lines. */
-  private static final Pattern BEGIN =
-      Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----|(?<!\\S)(/\\*|<!--|<#)");
+  /** The next part of a file, by the first alternative that fits. */
+  private static final Pattern PART = Pattern.compile(" *+(?:(?<skipped>"
+      + String.join("|", COMMENTED_BODY, LONG_COMMENT, LINE_COMMENT, BEHIND_TEXT)
+      + ")|" + BLOCK + "|(?<other>[^\\n]*+\\n))");
 
-  private static final Pattern COMMENT =
-      Pattern.compile("(?i)^\\s*([;%!*]|--|::|@?rem\\b)|(?<!\\S)(#|//)");
+  private static final Pattern MARKER = Pattern.compile(BEGIN);
+  private static final Pattern SIGN = Pattern.compile(SIGNS);
 
-  private static final Pattern VALUE_FOLLOWS = Pattern.compile("([\"'`]|=\\s*|\\w>|CDATA\\[)$");
+  private PemBlocks() {}
 
-  /** A line of a body that is commented out. Base64 also has slashes, but no space behind them. */
-  private static final Pattern COMMENT_IN_BODY =
-      Pattern.compile("[\\r\\n\\x0B][ \\t]*+([#;%!]|//[ \\t])");
-
-  private final String text;
-
-  /** The position up to which the text has been read. */
-  private int position;
-
-  /** The position up to which the lines are counted, and the number of its line. */
-  private int counted;
-
-  private int line = 1;
-
-  private PemBlocks(String text) {
-    this.text = text;
-  }
-
-  /**
-   * Returns the blocks in a file, which are none if it is no PEM.
-   *
-   * @throws IllegalArgumentException if a block that counts has no end
-   */
-  static List<Block> in(byte[] file) {
-    // Without its zero bytes, UTF-16 is ASCII.
+  /** Returns the blocks, or throws an {@link IllegalArgumentException} that names the line. */
+  static List<Block> in(String file) {
+    // Editors and web pages add byte order marks and invisible spaces.
     String text =
-        INVISIBLE.matcher(new String(file, ISO_8859_1).replace("\0", "")).replaceAll(" ");
-    return new PemBlocks(text.replaceAll("\\\\[rn]", String.valueOf(ESCAPED_END))).read();
-  }
-
-  private List<Block> read() {
+        file.replaceAll("[\\t\\x1A\u00A0\u200B\uFEFF]", " ").replaceAll("\r\n?", "\n") + "\n";
     List<Block> blocks = new ArrayList<>();
-    for (Matcher begin = BEGIN.matcher(text); begin.find(); ) {
-      String type = begin.group(1);
-      if (type == null) {
-        skipComment(begin.start(), begin.group());
-      } else if (begin.start() < position) {
-        blocks.add(new Block(type, "", true, lineOf(begin.start())));
-      } else {
-        blocks.add(readBlock(type, begin.start(), begin.end()));
+    int line = 1;
+    for (Matcher part = PART.matcher(text); part.find(); ) {
+      if (part.group("type") != null) {
+        blocks.add(new Block(part.group("type"), part.group("body"), false, line));
+      } else if (part.group("skipped") != null) {
+        for (Matcher marker = MARKER.matcher(part.group()); marker.find(); ) {
+          blocks.add(new Block(marker.group(1), "", true, line));
+        }
+      } else if (SIGN.matcher(part.group()).find()) {
+        throw new IllegalArgumentException("line " + line + " begins a block or a comment that has"
+            + " no end, or is mixed with other text. Give each BEGIN and END a line of its own,"
+            + " with only Base64 between them, and delete what is commented out");
       }
+      line += (int) part.group().chars().filter(c -> c == '\n').count();
     }
     return blocks;
-  }
-
-  /** Moves behind a comment, unless it never ends or a line comment only mentions its sign. */
-  private void skipComment(int start, String opening) {
-    if (start >= position && !COMMENT.matcher(lineBefore(start)).find()) {
-      String closing = requireNonNull(COMMENT_ENDS.get(opening));
-      int end = text.indexOf(closing, start + opening.length());
-      position = end < 0 ? position : end + closing.length();
-    }
-  }
-
-  private Block readBlock(String type, int start, int bodyStart) {
-    String before = lineBefore(start);
-    int end = text.indexOf(DASHES, bodyStart);
-    String body = text.substring(bodyStart, end < 0 ? text.length() : end);
-    boolean isOneLine = body.chars().noneMatch(c -> LINE_ENDS.indexOf(c) >= 0);
-    boolean hasCommentInBody = COMMENT_IN_BODY.matcher(body).find();
-    if (COMMENT.matcher(before).find()) {
-      // One sign comments out all blocks of a string, unless each line of the string has its own.
-      position = isOneLine && !hasCommentInBody ? endOfLine(bodyStart) : bodyStart;
-      return new Block(type, "", true, lineOf(start));
-    }
-    String endMarker = DASHES + "END " + type;
-    boolean isComplete = end >= 0 && text.startsWith(endMarker, end);
-    if (hasCommentInBody
-        || !(before.isBlank() || isOneLine || VALUE_FOLLOWS.matcher(before).find())) {
-      position = bodyStart;
-      return new Block(type, isComplete && !hasCommentInBody ? body : "", true, lineOf(start));
-    }
-    if (!isComplete) {
-      throw new IllegalArgumentException("the line END " + type + " is missing");
-    }
-    position = end + endMarker.length();
-    return new Block(type, body, false, lineOf(start));
-  }
-
-  /** Returns the number of the line at a position, which is not before the last such position. */
-  private int lineOf(int index) {
-    for (; counted < index; counted++) {
-      char c = text.charAt(counted);
-      line += c == '\n' || (c == '\r' && text.charAt(counted + 1) != '\n') ? 1 : 0;
-    }
-    return line;
-  }
-
-  /** Returns the text of a line up to this position, without an earlier block or comment in it. */
-  private String lineBefore(int end) {
-    int start = end;
-    while (start > position && ALL_ENDS.indexOf(text.charAt(start - 1)) < 0) {
-      start--;
-    }
-    String line = text.substring(start, end);
-    // These dashes belong to the last block, if files without a last line end were joined.
-    return start > 0 && start == position ? line.replaceFirst("^-{1,5}", "") : line;
-  }
-
-  private int endOfLine(int from) {
-    int end = from;
-    while (end < text.length() && LINE_ENDS.indexOf(text.charAt(end)) < 0) {
-      end++;
-    }
-    return end;
   }
 }

@@ -12,7 +12,6 @@ import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.settings.TlsFiles;
 import io.quorate.transport.netty.threads.EventLoops;
 import io.quorate.transport.netty.tls.CertificateExpiry.Monitored;
-import io.quorate.transport.netty.tls.TrustSettings.Purpose;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -24,7 +23,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +64,7 @@ record TlsContexts(
       throw new IOException(
           "cannot use " + files.certificate() + ": " + TlsFailures.describe(e), e);
     } finally {
-      opened.values().forEach(file -> file.warnings().forEach(warnings));
+      opened.values().forEach(file -> file.warning().ifPresent(warnings));
     }
   }
 
@@ -88,12 +86,11 @@ record TlsContexts(
         open(files.certificate(), passwords, opened).certificates();
     TlsFile keyFile = open(files.key(), passwords, opened);
     Identity own = Identity.find(files, keyFile.keys(), certificates, self);
-    List<X509Certificate> authorities = open(files.authorities(), passwords, opened)
-        .authorities(self == null ? EnumSet.of(Purpose.SERVER) : EnumSet.allOf(Purpose.class));
+    List<X509Certificate> authorities =
+        open(files.authorities(), passwords, opened).authorities();
     Path clientFile = files.clientAuthorities();
-    List<X509Certificate> ofClients = clientFile == null
-        ? List.of()
-        : open(clientFile, passwords, opened).authorities(EnumSet.of(Purpose.CLIENT));
+    List<X509Certificate> ofClients =
+        clientFile == null ? List.of() : open(clientFile, passwords, opened).authorities();
 
     List<X509Certificate> chain = Chains.toPresent(own.certificate(), certificates, authorities);
     Trust trust = Trust.of(files, authorities, ofClients);

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.tls;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
-import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -34,15 +32,11 @@ class PemBlocksTest {
     return text.replace("\n", "\\n");
   }
 
-  /** Checks the blocks that count, with all line ends and encodings. */
+  /** Checks the blocks that count, with all line ends. */
   private static void assertCounts(String text, String... contents) {
     for (String end : List.of("\n", "\r\n", "\r")) {
       String saved = text.replace("\n", end);
-      for (byte[] file : List.of(
-          saved.getBytes(UTF_8),
-          ("\uFEFF" + saved).getBytes(UTF_8),
-          saved.getBytes(UTF_16),
-          ("\uFEFF" + saved).getBytes(UTF_16LE))) {
+      for (String file : List.of(saved, "\uFEFF" + saved)) {
         assertThat(PemBlocks.in(file).stream()
                 .filter(block -> !block.isCommentedOut())
                 .map(block -> new String(Base64.getMimeDecoder().decode(block.body()), UTF_8)))
@@ -100,11 +94,8 @@ class PemBlocksTest {
         "<#\n" + OLD + "#>\n",
         OLD.replaceAll("(?m)^(?!-)", "# "),
         OLD.replace("-----END", "#-----END"),
-        "# -----BEGIN CERTIFICATE-----\n",
-        "# CA=\"" + escaped(OLD + OLD) + "\"\n",
-        "A=1 # CA=\"" + escaped(OLD) + "\"\n",
-        "// \"ca\": \"" + escaped(OLD) + "\",\n",
-        "# " + (OLD + OLD).replace('\n', ' ') + "\n");
+        OLD.replace("-----END", "// -----END"),
+        "# -----BEGIN CERTIFICATE-----\n");
   }
 
   @ParameterizedTest
@@ -115,9 +106,8 @@ class PemBlocksTest {
   }
 
   @Test
-  @DisplayName("a comment counts inside a string, and behind the end of another block")
+  @DisplayName("a comment counts behind the end of another block")
   void commentInLine() {
-    assertCounts("\"" + escaped(OLD.replaceAll("(?m)^", "# ") + NEW) + "\"", "new");
     assertCounts(NEW.strip() + OLD.replaceAll("(?m)^", "# "), "new");
   }
 
@@ -130,26 +120,52 @@ class PemBlocksTest {
         OLD.strip() + "\uFEFF" + NEW,
         "ca.crt: |\n" + (OLD + NEW).indent(4),
         (OLD + NEW).replaceAll("(?m)^", "\u00A0"),
-        "ca: " + (OLD + NEW).replace('\n', ' '),
-        "export CA=\"" + OLD + NEW + "\"",
-        "CA=" + OLD + NEW,
-        "<ca>" + OLD + NEW + "</ca>",
-        escaped("# old\n" + OLD + "# new\n" + NEW),
-        "{\"url\": \"https://ca.example/#a\", \"ca\": [\"" + escaped(OLD) + "\", \"" + escaped(NEW)
-            + "\"]}");
+        (OLD + NEW).replace('\n', ' '));
   }
 
   @ParameterizedTest
   @MethodSource
-  @DisplayName("a block counts beside comments, and as a value of another format")
+  @DisplayName("a block counts beside comments, indented, and behind the end of another one")
   void bothCount(String text) {
     assertCounts(text, "old", "new");
+  }
+
+  static Stream<String> refused() {
+    return Stream.of(
+        "ca: " + OLD.replace('\n', ' '),
+        "export CA=\"" + OLD + "\"",
+        "CA=" + OLD,
+        "<ca>" + OLD + "</ca>",
+        escaped("# old\n" + OLD),
+        "# CA=\"" + escaped(OLD) + "\"\n",
+        "/*\n" + OLD,
+        "old /*\n" + OLD + "*/\n",
+        "# C:\\new /*\n" + OLD + "*/\n",
+        "\uFFFD" + OLD,
+        OLD.replace("-----END", "> -----END"),
+        OLD.substring(0, 30));
+  }
+
+  @ParameterizedTest
+  @MethodSource
+  @DisplayName("a block that may or may not be meant is neither used nor dropped")
+  void refused(String text) {
+    assertThatThrownBy(() -> PemBlocks.in(NEW + text + "\n" + NEW))
+        .hasMessageStartingWith("line 4 ");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {" ", "\n", "= ", "a", "-", "# /* ", "/**/ ", "x\n "})
+  @DisplayName("the largest file of one repeated text needs no deep stack")
+  void readsLargeFiles(String text) {
+    assertThat(PemBlocks.in(NEW + text.repeat((1 << 20) / text.length()) + "\n" + NEW))
+        .hasSize(2);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"\n", "\r\n", "\r"})
   void countsLines(String end) {
-    byte[] file = (NEW + "\n# " + OLD).replace("\n", end).getBytes(UTF_8);
+    String file = (NEW + "\n# " + OLD).replace("\n", end);
     assertThat(PemBlocks.in(file)).map(PemBlocks.Block::line).containsExactly(1, 5);
   }
 

@@ -87,21 +87,34 @@ class TlsFilesTest {
         .contains(
             files.authorities() + ": Quorate skips PEM blocks",
             "CERTIFICATE in line " + (lines + 1) + ", CERTIFICATE in line " + (2 * lines + 1));
-    assertThat(new TlsFile(files.authorities(), List.of()).certificates()).hasSize(1);
+    assertThat(new TlsFile(files.authorities(), List.of("")).certificates()).hasSize(1);
   }
 
   @Test
-  @DisplayName("uses a block behind a label if the file has no other of its kind, with a warning")
-  void usesTheOnlyBlockBehindALabel() throws Exception {
+  @DisplayName("never uses a block with other text before its BEGIN, even as the only one")
+  void refusesTheOnlyBlockBehindALabel() throws Exception {
     assertThat(warningsOf(files)).isEmpty();
-    Files.writeString(files.authorities(), "ca: " + Files.readString(files.authorities()));
-    Files.writeString(
-        files.key(),
-        Files.readString(files.certificate()) + "key: " + Files.readString(files.key()));
+    Files.writeString(files.authorities(), "revoked: " + Files.readString(files.authorities()));
 
-    assertThat(warningsOf(new TlsFiles(files.key(), files.key(), files.authorities())))
-        .hasSize(2)
-        .allMatch(warning -> warning.contains("Quorate uses PEM blocks with other text"));
+    assertFails(N1, files, "has other text before its BEGIN");
+  }
+
+  @Test
+  @DisplayName("a running server stops trusting a CA that is commented out")
+  void reloadsWithoutACommentedAuthority() throws Exception {
+    String own = Files.readString(files.authorities()) + "\n";
+    new Authority().issue(directory.resolve("old"), "n1");
+    String old = Files.readString(directory.resolve("old/ca.crt")) + "\n";
+    for (String off : List.of(old.replaceAll("(?m)^", "# "), "/*\n" + old + "*/\n", "off " + old)) {
+      Files.writeString(files.authorities(), old + own);
+      TlsCertificates certificates = new TlsCertificates(files, N1);
+      assertThat(certificates.current().trust().any().getAcceptedIssuers()).hasSize(2);
+
+      Files.writeString(files.authorities(), off + own);
+      certificates.refresh();
+      certificates.refresh();
+      assertThat(certificates.current().trust().any().getAcceptedIssuers()).hasSize(1);
+    }
   }
 
   private static List<String> warningsOf(TlsFiles files) throws IOException {
@@ -187,7 +200,7 @@ class TlsFilesTest {
         "-----BEGIN " + algorithm + " PRIVATE KEY-----\n"
             + Base64.getMimeEncoder().encodeToString(contentOfPkcs8(key.getEncoded()))
             + "\n-----END " + algorithm + " PRIVATE KEY-----\n");
-    byte[] read = new TlsFile(files.key(), List.of()).keys().opened().get(0);
+    byte[] read = new TlsFile(files.key(), List.of("")).keys().opened().get(0);
     assertThat(PrivateKeys.of(read, certificate.getKeyPair().getPublic())).isEqualTo(key);
   }
 

@@ -21,6 +21,7 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.security.KeyPairGenerator;
 import java.security.KeyStore;
@@ -189,7 +190,7 @@ class TlsFormsTest {
   }
 
   @Test
-  @DisplayName("reads DER, PKCS#7 and UTF-16, and refuses a file that is cut off")
+  @DisplayName("reads DER and PKCS#7, and refuses UTF-16 and a file that is cut off")
   void encodings() throws Exception {
     Files.write(files.key(), own.getKeyPair().getPrivate().getEncoded());
     Files.write(
@@ -199,11 +200,26 @@ class TlsFormsTest {
             .getEncoded("PKCS7"));
     Files.write(files.authorities(), root.getCertificate().getEncoded());
     TlsContexts.load(files, N1);
-    Files.writeString(files.authorities(), root.getCertificatePEM(), StandardCharsets.UTF_16);
+    Files.writeString(
+        files.authorities(), "# Müller\n" + root.getCertificatePEM(), StandardCharsets.ISO_8859_1);
     TlsContexts.load(files, N1);
     Files.writeString(
+        files.authorities(),
+        own.getCertificatePEM(),
+        StandardCharsets.UTF_16,
+        StandardOpenOption.APPEND);
+    assertFails(files, files.authorities() + " is not text in UTF-8");
+    Files.writeString(
         files.authorities(), root.getCertificatePEM() + own.getCertificatePEM().substring(0, 99));
-    assertFails(files, files.authorities() + " is damaged: the line END CERTIFICATE is missing");
+    assertFails(files, files.authorities() + " is damaged: line", "has no end");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ISO-8859-1", "UTF-16", "UTF-16LE"})
+  @DisplayName("a file of passwords in another encoding than UTF-8 is named as the cause")
+  void passwordsInAnotherEncoding(String charset) throws Exception {
+    Path file = Files.write(directory.resolve("password"), "secret-ä".getBytes(charset));
+    assertFails(files.with(files.passwords().plusFile(file)), file + " is not text in UTF-8");
   }
 
   @Test
@@ -410,21 +426,10 @@ class TlsFormsTest {
   }
 
   @Test
-  @DisplayName("a TRUSTED CERTIFICATE is an authority only for the purposes that it names")
+  @DisplayName("a TRUSTED CERTIFICATE is refused, because its settings may forbid the use for TLS")
   void trustedPurposes() throws Exception {
     trustRootFor(KeyPurposeId.id_kp_emailProtection);
-    assertFails(files, "not marked as trusted for serverAuth and clientAuth");
-    trustRootFor(KeyPurposeId.id_kp_serverAuth);
-    assertFails(files, "not marked as trusted for serverAuth and clientAuth");
-    trustRootFor(KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth);
-    TlsContexts.load(files, N1);
-    trustRootFor(KeyPurposeId.anyExtendedKeyUsage);
-    TlsContexts.load(files, N1);
-
-    X509Bundle client = server(9).addSanUriName("quorate:client").buildIssuedBy(root);
-    write(client, client);
-    trustRootFor(KeyPurposeId.id_kp_serverAuth);
-    TlsContexts.load(files, null);
+    assertFails(files, "has a TRUSTED CERTIFICATE in line 1", "openssl x509");
   }
 
   private void trustRootFor(KeyPurposeId... purposes) throws Exception {
