@@ -105,8 +105,8 @@ public final class RaftProperties {
   }
 
   /**
-   * Reads a properties file in UTF-8, UTF-16 with a byte order mark, or ISO 8859-1. A single
-   * backslash is an error, and so is a comment on the line of a value.
+   * Reads a properties file in UTF-8. A single backslash is an error, and so is a comment on the
+   * line of a value.
    *
    * @throws IOException if the file cannot be read
    * @throws IllegalArgumentException as {@link #of} does; the message also names the file

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
@@ -48,14 +49,26 @@ class RaftPropertiesTest {
   }
 
   @Test
-  @DisplayName("a file means the same in each encoding, with any line ends and order of settings")
+  @DisplayName("a value in another encoding than UTF-8 is refused with its line")
+  void refusesOtherEncodings() {
+    assertThatThrownBy(() -> load(FILE.getBytes(ISO_8859_1)))
+        .hasMessageContaining("line 3 is not text in UTF-8");
+    for (String text : List.of("\uFEFF" + FILE, FILE, "# a comment\n" + FILE)) {
+      assertThatThrownBy(() -> load(text.getBytes(UTF_16LE)))
+          .hasMessageContaining("is not text in UTF-8");
+    }
+  }
+
+  @Test
+  @DisplayName(
+      "a file means the same with a byte order mark, and with any line ends and order of settings")
   void readsFiles() throws IOException {
     String windows = "\uFEFF" + FILE.replace("\n", " \r\n");
     for (byte[] content : List.of(
         FILE.getBytes(UTF_8),
-        FILE.getBytes(ISO_8859_1),
-        windows.getBytes(UTF_8),
-        windows.getBytes(UTF_16LE))) {
+        FILE.replace("\n", "\r").getBytes(UTF_8),
+        ("# Größe\n" + FILE.replace("Größe", "Gr\\u00f6\\u00dfe")).getBytes(ISO_8859_1),
+        windows.getBytes(UTF_8))) {
       RaftProperties properties = load(content);
       RaftConfig config = properties.config();
       NetworkSettings network = properties.transport().settings();

@@ -6,8 +6,6 @@ import io.quorate.text.UserInput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +45,8 @@ final class PropertiesFile {
     StringBuilder property = new StringBuilder();
     int number = 0;
     // The empty line ends a last property that has a backslash at its end.
-    for (String raw : (decode(bytes) + "\n\n").lines().toList()) {
+    for (String raw :
+        (new String(bytes, StandardCharsets.UTF_8) + "\n\n").lines().toList()) {
       String line = UserInput.strip(raw);
       number++;
       if (property.isEmpty() && (line.startsWith("#") || line.startsWith("!"))) {
@@ -67,6 +66,10 @@ final class PropertiesFile {
   }
 
   private static void check(String line, int number) {
+    if (line.contains("\0") || line.contains("\uFFFD")) {
+      throw new IllegalArgumentException(
+          "line " + number + " is not text in UTF-8: save the file in that encoding");
+    }
     if (LOST_BACKSLASH.matcher(line).find()) {
       throw new IllegalArgumentException(
           "line " + number + " has a single backslash, which would be lost: write / or \\\\");
@@ -74,18 +77,6 @@ final class PropertiesFile {
     if (TRAILING_COMMENT.matcher(line).find()) {
       throw new IllegalArgumentException("line " + number + " has a comment behind the value:"
           + " move it to a line of its own, or write \\# if it belongs to the value");
-    }
-  }
-
-  private static String decode(byte[] bytes) {
-    int start = bytes.length < 2 ? 0 : ByteBuffer.wrap(bytes).getChar();
-    if (start == 0xFEFF || start == 0xFFFE) {
-      return new String(bytes, StandardCharsets.UTF_16);
-    }
-    try {
-      return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-    } catch (CharacterCodingException e) {
-      return new String(bytes, StandardCharsets.ISO_8859_1);
     }
   }
 }
