@@ -135,11 +135,11 @@ groups:
         for: 15m
         labels: {severity: info}
         annotations: {summary: "{{ $labels.job }}, {{ $labels.node }}: the structures use an old version: raise it when you need no rollback"}
-      - alert: QuorateNoExtensions
-        expr: raft_findings{kind="no-extensions"} > 0
-        for: 15m
-        labels: {severity: info}
-        annotations: {summary: "{{ $labels.job }}, {{ $labels.node }}: the transport or the log lacks extensions: implement supportsExtensions()"}
+      - alert: QuorateIncompatible
+        expr: raft_findings{kind="incompatible"} > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.job }}, {{ $labels.node }}: a member's release, log or transport does not work with this server: see the server's log"}
       - alert: QuorateStateDiffers
         expr: raft_findings{kind="state-differs"} > 0
         labels: {severity: critical}

@@ -51,12 +51,10 @@ import java.util.Set;
  * <b>the database and the data directory belong together</b>: if you lose one, delete the other.
  * The server then gets the state from the leader.
  *
- * <p>A group keeps its periodic copies while it has a witness,
- * {@linkplain SnapshotPolicy#designated designated} servers, or a member whose release or transport
- * may lack this feature. That includes a member that has never answered, and a transport without
- * {@code supportsExtensions()}. A full disk never gets such a copy, so a follower of that group
- * waits until there is room for one. {@link StateDirectory#capture} says when the state is sent
- * without a copy.
+ * <p>A group keeps its periodic copies while it has a witness or
+ * {@linkplain SnapshotPolicy#designated designated} servers. A full disk never gets such a copy, so
+ * a follower of that group waits until there is room for one. {@link StateDirectory#capture} says
+ * when the state is sent without a copy.
  *
  * <p>With idempotency keys, {@link RaftNode#close} also ends the batch and takes a light snapshot,
  * so that the results of the keys survive the restart.

@@ -52,9 +52,6 @@ import org.jspecify.annotations.Nullable;
  * requests like a slow server, and so can a server with a long replay after its start. It does not
  * report {@code backlog} in these two cases.
  *
- * <p>A follower learns from the leader how far the other servers are. If a transport of your own
- * does not support extensions, the follower cannot ask, and so stays ready however slow it is.
- *
  * @implNote A server needs at least a fifth of the request timeout to notice a backlog. Beside
  *     hundreds of busy groups, a backlog has only a few entries. It then comes and goes with the
  *     group's turns, and the other servers count as faster only if they are more than three turns

@@ -175,9 +175,7 @@ public final class RaftServer implements AutoCloseable {
    * voters with the highest priority. If all preferred voters are down, those with the next
    * priority lead.
    *
-   * <p>A witness and a voter with a full or lost disk are left out. A server of preview 5 or
-   * earlier does not get the request, and keeps its leaders. So does a server whose transport
-   * supports no extensions, unless you call this method on it.
+   * <p>A witness and a voter with a full or lost disk are left out.
    */
   public void spreadLeadersByPriority() {
     runtime.spreadLeadersByPriority();

@@ -30,7 +30,7 @@ class DispatchTest {
     "runtime/TaskHandler, io.quorate.runtime.context.LoopTask",
     "runtime/apply/ApplyWorker, io.quorate.runtime.context.ApplierTask",
     "runtime/snapshot/SnapshotTransfers, io.quorate.runtime.snapshot.SnapshotTransfers$Task",
-    "runtime/feature/MemberFeatures, io.quorate.runtime.feature.MemberFeatures$Task",
+    "runtime/feature/MemberPings, io.quorate.runtime.feature.MemberPings$Task",
     "runtime/remote/ClientRequestRouter runtime/remote/ClientRequestHandler runtime/remote/ApplicationRequests runtime/remote/OperatorRequests, io.quorate.client.ClientRequest$Action",
     "runtime/EventLog, io.quorate.runtime.context.NodeEvent"
   })

@@ -149,10 +149,8 @@ final class DigestCheck {
   }
 
   private void send(NodeId to, StateCheck content) {
-    if (state.options.verdicts()) {
-      state.outbox.add(
-          new Effect.SendCheck(content.toMessage(state.logId, state.self, to, state.currentTerm)));
-    }
+    state.outbox.add(
+        new Effect.SendCheck(content.toMessage(state.logId, state.self, to, state.currentTerm)));
   }
 
   /**
@@ -249,7 +247,7 @@ final class DigestCheck {
     return new DigestVerdicts(
         digestStatus.ruling().blame(),
         digestStatus.isDivergedAndNotChosen(),
-        state.options.verdicts() && digestStatus.hasRestarted(),
+        digestStatus.hasRestarted(),
         !own.isEmpty(),
         followers);
   }

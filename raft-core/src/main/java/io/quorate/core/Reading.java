@@ -76,23 +76,20 @@ final class Reading {
     } else if (forwardedReads + reads.size() > MAX_FORWARDED) {
       fail(reads, Refusal.TOO_MANY);
     } else {
-      ask(known, input);
+      ask(known, reads);
     }
   }
 
-  private void ask(NodeId leader, Input.Reads input) {
+  private void ask(NodeId leader, List<ReadRequest> reads) {
     if (forwarded.isEmpty()) {
       postponeRepetition();
     }
     long request = nextRequest();
     long term = state.currentTerm;
-    forwarded.put(request, new Forwarded(input.reads(), leader, term));
-    forwardedReads += input.reads().size();
+    forwarded.put(request, new Forwarded(reads, leader, term));
+    forwardedReads += reads.size();
     state.send(
-        input.namesDisk()
-            ? new ReadQuestion(request, state.diskId)
-                .toMessage(state.logId, state.self, leader, term)
-            : new ReadIndex(state.logId, state.self, leader, term, request));
+        new ReadQuestion(request, state.diskId).toMessage(state.logId, state.self, leader, term));
   }
 
   private void postponeRepetition() {
@@ -206,7 +203,7 @@ final class Reading {
   /**
    * Fails the reads that wait for a server which no longer leads. Asks the leader again if it has
    * not answered for two heartbeats, because the question or the answer may be lost. The repetition
-   * names no disk, because the leader may just have returned with an earlier release.
+   * is a plain {@link ReadIndex}, so that a transport which drops extensions fails no read.
    */
   void retryOrFail() {
     Map.Entry<Long, Forwarded> newest = forwarded.lastEntry();

@@ -183,7 +183,7 @@ final class WaitMeter implements WaitFacts, WaitVerdict.Meter {
   @Override
   public long forLeader() {
     long wait = Math.max(forCommit, requests.areFailing() ? requests.nanos() : 0);
-    long unanswered = requests.leaderAnswers() ? forAnswer() - limits.prompt() : 0;
+    long unanswered = forAnswer() - limits.prompt();
     return leadersPart(Math.max(wait, unanswered));
   }
 

@@ -278,11 +278,6 @@ public final class SegmentLog implements LogStorage {
   }
 
   @Override
-  public boolean supportsExtensions() {
-    return true;
-  }
-
-  @Override
   public Bytes facts(GroupId group) throws IOException {
     requireUsable();
     return index.facts(group);

@@ -81,11 +81,6 @@ public final class MemoryLogStorage implements LogStorage {
   }
 
   @Override
-  public boolean supportsExtensions() {
-    return true;
-  }
-
-  @Override
   public Bytes facts(GroupId group) {
     requireOpen();
     return disk.facts(group);

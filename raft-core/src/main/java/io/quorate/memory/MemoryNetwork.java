@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.memory;
 
-import io.quorate.message.ExtensionMessage;
 import io.quorate.message.Message;
 import io.quorate.model.ClusterView;
 import io.quorate.model.Finding;
@@ -85,7 +84,6 @@ public final class MemoryNetwork {
     if (source != null
         && target != null
         && !cuts.contains(ends)
-        && (!(message instanceof ExtensionMessage) || target.receiver.acceptsExtensions())
         && target.hears(source, message.group())) {
       target.receiver.receive(message);
     }
@@ -233,11 +231,6 @@ public final class MemoryNetwork {
         receiver.clusterTold(group, member.cluster());
       }
       return told;
-    }
-
-    @Override
-    public boolean supportsExtensions() {
-      return true;
     }
 
     @Override

@@ -9,9 +9,8 @@ import io.quorate.model.NodeId;
  * A message whose meaning only the servers know. Every new kind of message travels in this type, so
  * a transport that carries it needs no change for later releases.
  *
- * <p>A server gives it only to a transport that
- * {@linkplain io.quorate.spi.Transport#supportsExtensions supports it}. A server ignores a kind
- * that it does not know, and then also ignores the term.
+ * <p>Every transport must carry it. A server ignores a kind that it does not know, and then also
+ * ignores the term.
  *
  * @param log log that the message refers to, or {@link LogId#OF_SERVER}
  * @param kind number that Quorate has given to the meaning of the content

@@ -130,9 +130,7 @@ public sealed interface Message
     R onServerHeartbeat(ServerHeartbeat heartbeat);
 
     /**
-     * Handles an extension. Only the handler of a transport that
-     * {@linkplain io.quorate.spi.Transport#supportsExtensions supports extensions} gets one, and
-     * must override this method.
+     * Handles an extension. The handler of a transport must override this method.
      *
      * @throws UnsupportedOperationException by default
      */

@@ -20,10 +20,7 @@ public enum EntryKind {
   SESSION_COMMAND(5),
   /** The decision of the cluster about a command that failed on at least one server. */
   OUTCOME(6),
-  /**
-   * An entry of a later kind, which the first four bytes of the payload name. A leader appends it
-   * only if the transports and the storages of all members support extensions.
-   */
+  /** An entry of a later kind, which the first four bytes of the payload name. */
   EXTENSION(7);
 
   private final int code;

@@ -160,8 +160,7 @@ final class EffectHandler<C, R> {
       parts.digests.writer().onDivergenceChanged();
       logDivergence(changed.reason());
     } else if (effect instanceof Effect.SendCheck check) {
-      if (parts.server.memberFeatures.isUnderstood(check.message())
-          && parts.server.waits.admits(check.message(), parts.node.workers().nanoTime())) {
+      if (parts.server.waits.admits(check.message(), parts.node.workers().nanoTime())) {
         sender.send(List.of(check.message()));
       }
     } else if (effect instanceof Effect.MessageIgnored ignored) {

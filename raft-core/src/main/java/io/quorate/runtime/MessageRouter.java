@@ -3,17 +3,20 @@ package io.quorate.runtime;
 
 import io.quorate.client.RelayedStatus;
 import io.quorate.core.api.Input;
+import io.quorate.message.BacklogMessage;
 import io.quorate.message.ExtensionMessage;
 import io.quorate.message.Message;
+import io.quorate.message.PatienceMessage;
+import io.quorate.message.ReadQuestion;
 import io.quorate.message.SeedReport;
 import io.quorate.message.ServerHeartbeat;
+import io.quorate.message.StateCheck;
+import io.quorate.message.WaitMessage;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterNumber;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
-import io.quorate.runtime.feature.Extensions;
-import io.quorate.runtime.feature.Feature;
-import io.quorate.runtime.feature.MemberFeatures;
+import io.quorate.runtime.feature.MemberPings;
 import io.quorate.runtime.multigroup.CoalescedHeartbeat;
 import io.quorate.runtime.multigroup.GroupDataExchange;
 import io.quorate.runtime.multigroup.WaitingGroups;
@@ -22,9 +25,7 @@ import io.quorate.runtime.remote.ClientRequestRouter;
 import io.quorate.runtime.storage.SharedLog;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.ClientRole;
-import io.quorate.spi.LogLimit;
 import io.quorate.spi.Transport;
-import io.quorate.text.SafeLogger;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -35,20 +36,16 @@ import org.jspecify.annotations.Nullable;
  * worker that serves all groups. It runs on the threads of the transport.
  */
 final class MessageRouter implements Transport.Receiver {
-  private static final SafeLogger LOG = SafeLogger.limited(MessageRouter.class);
-
   private final NodeId self;
   private final Workers workers;
-  private final boolean storesExtensions;
   private final ServerNodes nodes;
   private final SharedLog log;
-  private final MemberFeatures memberFeatures;
+  private final MemberPings pings;
   private final ClientRequestRouter clients;
   private final BusyLinkReports busyLinks;
   private final CoalescedHeartbeat heartbeats;
   private final WaitingGroups waiting;
   private final GroupDataExchange groupData;
-  private final LogLimit unstorable = new LogLimit();
 
   MessageRouter(
       ServerParts parts,
@@ -59,20 +56,14 @@ final class MessageRouter implements Transport.Receiver {
       GroupDataExchange groupData) {
     this.self = parts.self();
     this.workers = parts.workers;
-    this.storesExtensions = parts.resources.storage().supportsExtensions();
     this.log = parts.log;
-    this.memberFeatures = parts.memberFeatures;
+    this.pings = parts.pings;
     this.heartbeats = parts.heartbeat;
     this.waiting = waiting;
     this.groupData = groupData;
     this.nodes = nodes;
     this.clients = clients;
     this.busyLinks = busyLinks;
-  }
-
-  @Override
-  public boolean acceptsExtensions() {
-    return memberFeatures.supports(self, Feature.EXTENSION_MESSAGES);
   }
 
   @Override
@@ -99,6 +90,9 @@ final class MessageRouter implements Transport.Receiver {
    * the message was about the whole server, or must be ignored.
    */
   private @Nullable NodeInbox inboxFor(Message message) {
+    if (!pings.passes(message)) {
+      return null;
+    }
     if (message instanceof ServerHeartbeat heartbeat) {
       heartbeats.receive(heartbeat);
       groupData.askAgain(); // It needs no timer, because only a running server can answer.
@@ -110,22 +104,12 @@ final class MessageRouter implements Transport.Receiver {
         return null; // The transport speaks for a seed that has not started the group.
       }
     }
-    if (message instanceof ExtensionMessage extension && Feature.handling(extension) == null) {
+    if (message instanceof ExtensionMessage extension && !isForCore(extension)) {
       if (extension.to().equals(self) && RelayedStatus.isIn(extension)) {
         clients.onRelayed(extension);
       } else if (extension.to().equals(self) && GroupDataExchange.handles(extension)) {
         groupData.receive(extension);
-      } else if (extension.to().equals(self)) {
-        memberFeatures.receive(extension);
       }
-      return null;
-    }
-    if (!storesExtensions && Extensions.hasEntry(message)) {
-      unstorable.log(end -> LOG.warn(
-          "{}: dropped {}, because it has an entry that needs LogStorage.supportsExtensions{}",
-          self,
-          message,
-          end));
       return null;
     }
     // A message for another server shows that some transport is wrong. This server can ignore it.
@@ -133,6 +117,14 @@ final class MessageRouter implements Transport.Receiver {
     // removed.
     NodeRuntime<?, ?> node = nodes.get(message.group());
     return node != null && message.to().equals(self) ? node.inbox() : null;
+  }
+
+  private static boolean isForCore(ExtensionMessage message) {
+    return ReadQuestion.isIn(message)
+        || StateCheck.isIn(message)
+        || BacklogMessage.isIn(message)
+        || WaitMessage.typeOf(message) != null
+        || PatienceMessage.isIn(message);
   }
 
   @Override
@@ -163,7 +155,7 @@ final class MessageRouter implements Transport.Receiver {
   @Override
   public void processEnded(NodeId server) {
     nodes.tellAll(new Input.ForgetLeader(server));
-    memberFeatures.post(new MemberFeatures.Ended(server));
+    pings.post(new MemberPings.Ended(server));
     heartbeats.onProcessEnded(server);
   }
 }

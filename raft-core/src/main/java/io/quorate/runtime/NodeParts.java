@@ -155,11 +155,10 @@ final class NodeParts<C, R> {
         restored,
         snapshots,
         callbacks,
-        server.memberFeatures,
+        server.pings,
         meters.commands(),
         digests);
-    // Without verdicts, nobody would tell this server what has become of its digest.
-    catchUp = new CatchUpRead(node, leaderMonitor, () -> options.verdicts() && apply.onCaughtUp());
+    catchUp = new CatchUpRead(node, leaderMonitor, () -> apply.onCaughtUp());
     TimeoutCounter timeouts = new TimeoutCounter(NodeParts::needsQuorum, server.health.timeouts());
     requests = new RequestTracker(callbacks, workers, timeouts);
     coalescing = new CoalescingPolicy(

@@ -10,7 +10,6 @@ import io.quorate.model.Member;
 import io.quorate.runtime.apply.RestoredState;
 import io.quorate.runtime.context.FirstSnapshots;
 import io.quorate.runtime.digest.StoredDigests;
-import io.quorate.runtime.feature.Feature;
 import io.quorate.runtime.start.NodeSettings;
 import io.quorate.runtime.start.StartMode;
 import io.quorate.runtime.start.StartObserver;
@@ -26,7 +25,6 @@ import java.util.random.RandomGenerator;
 
 /** Starts nodes: reads their logs, restores their state machines, and starts their workers. */
 public final class NodeStarter {
-
   /**
    * Longest delay of a message that only reports a commit. Without the delay, a leader with few
    * commands would send twice as many messages.
@@ -136,7 +134,6 @@ public final class NodeStarter {
           changed.raiseVersion = settings.isBootstrap();
           changed.raiseOnce = true;
         }
-        changed.verdicts = shared.memberFeatures.supports(shared.self(), Feature.STATE_VERDICTS);
         if (settings.isWitness()) {
           changed.cacheBytes = Math.min(changed.cacheBytes, WITNESS_CACHE_BYTES);
         }

@@ -9,8 +9,7 @@ import io.quorate.runtime.backpressure.ServerMemory;
 import io.quorate.runtime.coalescing.BusyGroups;
 import io.quorate.runtime.context.NodeEvent;
 import io.quorate.runtime.context.NodeObserver;
-import io.quorate.runtime.feature.Feature;
-import io.quorate.runtime.feature.MemberFeatures;
+import io.quorate.runtime.feature.MemberPings;
 import io.quorate.runtime.health.ServerHealth;
 import io.quorate.runtime.health.SharedWaits;
 import io.quorate.runtime.multigroup.CoalescedHeartbeat;
@@ -39,7 +38,7 @@ final class ServerParts {
   final @Nullable ServerMemory memory;
 
   final MessageSender sender;
-  final MemberFeatures memberFeatures;
+  final MemberPings pings;
   final SharedLog log;
   final BackgroundPace pace;
   final FullDiskSnapshotBudget budget = new FullDiskSnapshotBudget();
@@ -47,7 +46,7 @@ final class ServerParts {
   final GroupEventAggregator events;
   final ElectionLimiter elections = new ElectionLimiter();
   final BusyGroups busyGroups = new BusyGroups();
-  final SharedWaits waits;
+  final SharedWaits waits = new SharedWaits();
 
   /** The worker of the {@link PauseMonitor}, or null in virtual time. */
   private final Workers.@Nullable Worker<Runnable> pauseTimer;
@@ -72,19 +71,13 @@ final class ServerParts {
     this.memory = memory;
     Transport transport = resources.transport();
     sender = new MessageSender(transport, workers);
-    memberFeatures =
-        new MemberFeatures(self(), Feature.of(transport, resources.storage()), workers, sender);
-    waits =
-        new SharedWaits(server -> memberFeatures.hasLastSupported(server, Feature.WAITS, false));
+    pings = new MemberPings(self(), workers, sender);
     log = new SharedLog(resources, workers, sender, groups);
     pace = new BackgroundPace(workers, log.syncs(), log.disk()::spareBytes);
-    // A feature counts only for three seconds after the question about it.
-    ServerContacts contacts = new ServerContacts(
-        server -> memberFeatures.hasLastSupported(server, Feature.EXTENSION_MESSAGES, false)
-            && !memberFeatures.supports(server, Feature.EXTENSION_MESSAGES));
+    ServerContacts contacts = new ServerContacts(pings::isAbsent);
     pauseTimer = workers.startsThreads() ? workers.worker("heartbeats") : null;
-    health = new ServerHealth(
-        transport, resources.storage(), log.disk(), log.syncs(), workers, contacts);
+    health =
+        new ServerHealth(transport, pings::findings, log.disk(), log.syncs(), workers, contacts);
     events = GroupEventAggregator.on(self(), workers);
   }
 
@@ -104,7 +97,7 @@ final class ServerParts {
     return event -> {
       if (event instanceof NodeEvent.ConfigurationChanged changed) {
         List<NodeId> members = changed.configuration().members();
-        memberFeatures.post(new MemberFeatures.Members(group, members));
+        pings.post(new MemberPings.Members(group, members));
         heartbeat.onMembers(group, members);
       } else if (event instanceof NodeEvent.Failed) {
         heartbeat.onStopped(group);
@@ -115,7 +108,7 @@ final class ServerParts {
   /** Closes the workers, and waits at most this time for each. */
   void close(Duration limit) {
     heartbeat.close(limit);
-    memberFeatures.close(limit);
+    pings.close(limit);
     if (pauseTimer != null) {
       pauseTimer.close(limit);
     }

@@ -13,8 +13,7 @@ import io.quorate.model.ClusterView;
 import io.quorate.model.GroupId;
 import io.quorate.runtime.backpressure.ServerMemory;
 import io.quorate.runtime.context.CoreHandle;
-import io.quorate.runtime.feature.Feature;
-import io.quorate.runtime.feature.MemberFeatures;
+import io.quorate.runtime.feature.MemberPings;
 import io.quorate.runtime.health.AllClearLog;
 import io.quorate.runtime.metrics.UsageCollector;
 import io.quorate.runtime.multigroup.CoalescedHeartbeat;
@@ -80,16 +79,12 @@ public sealed class ServerRuntime permits SingleNodeServer {
     this.startMode = startMode;
     this.parts = new ServerParts(resources, workers, heartbeat, memory, nodes::tellAll);
     this.waiting = new WaitingGroups(workers);
-    this.groupData = new GroupDataExchange(
-        parts.self(), waiting, parts.log, parts.memberFeatures, parts.sender, workers);
+    this.groupData =
+        new GroupDataExchange(parts.self(), waiting, parts.log, parts.pings, parts.sender, workers);
     this.clients = new ClientRequestRouter(
         resources.self(),
         workers,
-        new StatusRelay(
-            resources.self(),
-            workers,
-            parts.sender::send,
-            member -> parts.memberFeatures.supports(member, Feature.STATUS_RELAY)),
+        new StatusRelay(resources.self(), workers, parts.sender::send, parts.pings::answers),
         request -> heartbeat.spreadLeaders(
             request.isByPriority() ? SpreadRule.BY_PRIORITY : SpreadRule.ALL_VOTERS),
         () -> resources.storage().groups());
@@ -151,7 +146,7 @@ public sealed class ServerRuntime permits SingleNodeServer {
 
   private void startWorkers() {
     parts.log.start(this::stopAll);
-    parts.memberFeatures.start(this::stopAll);
+    parts.pings.start(this::stopAll);
     parts.monitorPauses(this::stopAll);
     parts.health.allClear().start(this::checkForLog);
   }
@@ -165,9 +160,7 @@ public sealed class ServerRuntime permits SingleNodeServer {
         parts.sender,
         parts.health.contacts(),
         nodes::tell,
-        new HeartbeatExchange.Spreader(
-            rule -> nodes.running().values().forEach(node -> node.handOverToPreferred(rule)),
-            server -> parts.memberFeatures.supports(server, Feature.SPREAD_BY_PRIORITY)));
+        rule -> nodes.running().values().forEach(node -> node.handOverToPreferred(rule)));
     parts.heartbeat.start(exchange, this::stopAll);
   }
 
@@ -375,8 +368,8 @@ public sealed class ServerRuntime permits SingleNodeServer {
     // Before the update, a new group would look like a stopped one, and a seed would wait for it.
     parts.log.onStarted(coreHandle.id());
     joinNetwork(coreHandle.id(), view);
-    parts.memberFeatures.post(
-        new MemberFeatures.Members(coreHandle.id(), view.configuration().members()));
+    parts.pings.post(
+        new MemberPings.Members(coreHandle.id(), view.configuration().members()));
     groupData.ask(coreHandle.id());
     parts.log.disk().tellNewGroup(coreHandle::tell);
     parts.health.allClear().watch();
@@ -399,7 +392,7 @@ public sealed class ServerRuntime permits SingleNodeServer {
 
   /** Removes a group from the transport and from the heartbeats to other servers. */
   void leaveNetwork(GroupId group) {
-    parts.memberFeatures.post(new MemberFeatures.Members(group, List.of()));
+    parts.pings.post(new MemberPings.Members(group, List.of()));
     parts.heartbeat.onStopped(group);
     parts.sender.forget(group);
   }

@@ -4,7 +4,7 @@ package io.quorate.runtime;
 import io.quorate.RaftConfig;
 import io.quorate.model.ClusterView;
 import io.quorate.model.GroupId;
-import io.quorate.runtime.feature.MemberFeatures;
+import io.quorate.runtime.feature.MemberPings;
 import io.quorate.runtime.multigroup.CoalescedHeartbeat;
 import io.quorate.runtime.storage.ServerResources;
 import io.quorate.runtime.worker.Workers;
@@ -53,7 +53,7 @@ final class SingleNodeServer extends ServerRuntime {
    */
   @Override
   void finishWrites(GroupId group, CompletableFuture<Void> written) {
-    parts().memberFeatures.post(new MemberFeatures.Members(group, List.of()));
+    parts().pings.post(new MemberPings.Members(group, List.of()));
     parts().log.onClosed(group);
     written.complete(null);
   }

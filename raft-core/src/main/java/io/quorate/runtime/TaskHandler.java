@@ -13,7 +13,6 @@ import io.quorate.message.Message;
 import io.quorate.message.PreVoteResponse;
 import io.quorate.message.Propose;
 import io.quorate.message.ProposeResponse;
-import io.quorate.model.NodeId;
 import io.quorate.runtime.admin.PendingDecision;
 import io.quorate.runtime.admin.PendingForce;
 import io.quorate.runtime.admin.PendingReconfiguration;
@@ -21,7 +20,6 @@ import io.quorate.runtime.admin.PendingTransfer;
 import io.quorate.runtime.apply.RejectedProposal;
 import io.quorate.runtime.context.DeferredInputs;
 import io.quorate.runtime.context.LoopTask;
-import io.quorate.runtime.feature.Feature;
 import io.quorate.runtime.multigroup.ElectionPermit;
 import io.quorate.runtime.proposal.PendingProposal;
 import io.quorate.runtime.read.ChangeFeedReader;
@@ -82,10 +80,7 @@ final class TaskHandler<C, R> {
       driver.step(now, new Input.Proposals(toPropose));
     }
     if (!reads.isEmpty()) {
-      NodeId leader = parts.core.leader();
-      boolean namesDisk =
-          leader != null && parts.server.memberFeatures.supports(leader, Feature.READ_QUESTIONS);
-      driver.step(now, new Input.Reads(reads, namesDisk));
+      driver.step(now, new Input.Reads(reads));
     }
   }
 

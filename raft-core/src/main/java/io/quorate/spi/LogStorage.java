@@ -14,7 +14,8 @@ import java.util.function.Consumer;
 
 /**
  * The write-ahead log of one server. For each group it durably stores the hard state, the entries,
- * and the base of the log: the last entry before the log begins.
+ * the {@link #facts}, and the base of the log: the last entry before the log begins. It stores
+ * entries of every kind.
  *
  * <h2>Lifecycle</h2>
  *
@@ -157,26 +158,17 @@ public interface LogStorage extends AutoCloseable {
   default void onDamage(Consumer<IOException> listener) {}
 
   /**
-   * Returns whether this storage keeps {@link #facts}, and entries of the kind
-   * {@link io.quorate.model.EntryKind#EXTENSION}. Otherwise it gets neither, and the features that
-   * need them stay off in all groups of this server. The answer never changes.
-   *
-   * <p>A storage that wraps another one should pass on this method, {@link #facts} and
-   * {@link #writeWithFacts}.
-   */
-  default boolean supportsExtensions() {
-    return false;
-  }
-
-  /**
    * Returns the facts that were last written for a group, or empty bytes if there are none. The
    * facts are what a server must remember besides its hard state. They mean nothing to the storage,
    * and stay until they are replaced or the group is removed.
    *
+   * <p>Every storage must override this method and {@link #writeWithFacts}, also one that wraps
+   * another storage. Both throw by default, so that no node starts on a log that would lose facts.
+   *
    * @throws IOException if the facts cannot be read
    */
   default Bytes facts(GroupId group) throws IOException {
-    return Bytes.EMPTY;
+    throw lacksFacts();
   }
 
   /**
@@ -188,15 +180,17 @@ public interface LogStorage extends AutoCloseable {
    *     bytes remove the facts.
    * @throws IllegalArgumentException like {@link #write}, and if the batch has no write for one of
    *     these groups. That write may be empty.
-   * @throws UnsupportedOperationException if there are facts, and this storage does not
-   *     {@linkplain #supportsExtensions support} them. The storage then writes nothing.
    * @throws IOException if the batch may not be durable
    */
   default void writeWithFacts(List<LogWrite> batch, Map<GroupId, Bytes> facts) throws IOException {
-    if (!facts.isEmpty()) {
-      throw new UnsupportedOperationException(getClass().getName() + " does not store facts");
-    }
-    write(batch);
+    throw lacksFacts();
+  }
+
+  private UnsupportedOperationException lacksFacts() {
+    return new UnsupportedOperationException(getClass().getName()
+        + " must override facts and writeWithFacts; see docs/use/own-parts.md. Before a rolling"
+        + " upgrade from preview 9, let it support extensions there, until the finding"
+        + " no-extensions is gone");
   }
 
   /** Closes the storage, so that its place can be opened again. A second call does nothing. */

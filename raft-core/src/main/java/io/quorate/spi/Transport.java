@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.spi;
 
-import io.quorate.message.ExtensionMessage;
 import io.quorate.message.Message;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterNumber;
@@ -138,14 +137,6 @@ public interface Transport extends AutoCloseable {
      * throw an exception.
      */
     default void bytesDelivered(NodeId to) {}
-
-    /**
-     * Returns whether this receiver takes an {@link ExtensionMessage}. The transport drops such
-     * messages for other receivers. The answer never changes.
-     */
-    default boolean acceptsExtensions() {
-      return false;
-    }
   }
 
   /** Returns the id of the server that uses this transport. */
@@ -269,21 +260,6 @@ public interface Transport extends AutoCloseable {
    */
   default long maxEntryBytes() {
     return Long.MAX_VALUE;
-  }
-
-  /**
-   * Returns whether this transport carries an {@link ExtensionMessage}, and entries of the kind
-   * {@link io.quorate.model.EntryKind#EXTENSION}. Otherwise it gets neither, and the features that
-   * need them stay off in all groups of this server. The answer never changes.
-   *
-   * <p>A transport that uses {@link io.quorate.message.MessageCodec} carries both. It must drop an
-   * extension message, and keep its connection, if the other end cannot decode the message or if
-   * the receiver does not {@linkplain Receiver#acceptsExtensions accept} it. A transport that wraps
-   * another one should return the answer of that one, and a receiver that wraps another one should
-   * pass on {@link Receiver#acceptsExtensions}.
-   */
-  default boolean supportsExtensions() {
-    return false;
   }
 
   /** Stops the transport and releases its resources. A second call does nothing. */

@@ -4,7 +4,6 @@ package io.quorate.text;
 import static io.quorate.text.FindingKind.Trait.ADVISORY;
 import static io.quorate.text.FindingKind.Trait.EXPLAINS_TIMEOUTS;
 import static io.quorate.text.FindingKind.Trait.GRAVE;
-import static io.quorate.text.FindingKind.Trait.LOCAL;
 import static io.quorate.text.FindingKind.Trait.NAMES_GROUP;
 import static io.quorate.text.FindingKind.Trait.OF_A_START;
 import static io.quorate.text.FindingKind.Trait.OF_CLI;
@@ -48,7 +47,7 @@ public enum FindingKind {
   TOO_MANY_CLIENTS("too-many-clients"),
   KEYS_LOW("keys-low"),
   OLD_VERSION("old-version", ADVISORY),
-  NO_EXTENSIONS("no-extensions", LOCAL),
+  INCOMPATIBLE("incompatible"),
   STATE_DIFFERS("state-differs", GRAVE),
   STOPPED("stopped", GRAVE, NAMES_GROUP, EXPLAINS_TIMEOUTS),
   REMOVED("removed", ONE_REASON, EXPLAINS_TIMEOUTS),

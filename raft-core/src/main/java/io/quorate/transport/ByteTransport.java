@@ -9,9 +9,9 @@ import java.io.IOException;
  * A complete {@link Transport} over a network of your own, which only has to move bytes. Implement
  * {@link Channel}, and pass the result of {@link #of} to the builder of a node or a server.
  *
- * <p>The transport encodes each message as one packet with a checksum, keeps clusters apart by
- * their secrets, and carries extensions. It has no connections, so it survives lost packets and
- * restarts. Every later release understands its packets.
+ * <p>The transport encodes each message as one packet with a checksum, and keeps clusters apart by
+ * their secrets. It has no connections, so it survives lost packets and restarts. Every later
+ * release understands its packets.
  *
  * <p>All servers of a cluster must use this transport. {@code RaftClient}, and with it the tool and
  * the cluster page, need the Netty transport.

@@ -3,7 +3,6 @@ package io.quorate.transport;
 
 import static java.util.Objects.requireNonNull;
 
-import io.quorate.message.ExtensionMessage;
 import io.quorate.message.Message;
 import io.quorate.message.MessageCodec;
 import io.quorate.message.SeedReport;
@@ -52,7 +51,7 @@ final class ChannelTransport implements Transport {
 
   private static final int MIN_PACKET_BYTES = 2 << 20;
 
-  /** Each member asks for this server's features once a second, but may have to reconnect first. */
+  /** Each member pings this server once a second, but may have to reconnect first. */
   private static final Duration CALL_TIME = Duration.ofSeconds(3);
 
   private final NodeId self;
@@ -242,9 +241,7 @@ final class ChannelTransport implements Transport {
         || !message.group().equals(packet.group())) {
       throw new IllegalArgumentException("its message names other servers or another group");
     }
-    if (!(message instanceof ExtensionMessage) || receiver.acceptsExtensions()) {
-      receiver.receive(message);
-    }
+    receiver.receive(message);
   }
 
   @Override
@@ -290,11 +287,6 @@ final class ChannelTransport implements Transport {
   @Override
   public long maxEntryBytes() {
     return (long) maxPacketBytes - HEADER_BYTES;
-  }
-
-  @Override
-  public boolean supportsExtensions() {
-    return true;
   }
 
   @Override

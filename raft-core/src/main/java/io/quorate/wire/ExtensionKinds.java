@@ -7,9 +7,9 @@ package io.quorate.wire;
  * different releases talk to each other. Each comment names the class that has the format.
  */
 public final class ExtensionKinds {
-  // FeatureMessage
-  public static final int FEATURE_QUESTION = 1;
-  public static final int FEATURE_ANSWER = 2;
+  // Ping
+  public static final int PING = 1;
+  public static final int PING_ANSWER = 2;
 
   // StateCheck
   public static final int DIGEST_REPORT = 3;

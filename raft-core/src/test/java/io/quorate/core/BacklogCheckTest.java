@@ -60,7 +60,6 @@ class BacklogCheckTest {
     CoreOptions options = Server.options().with(changed -> {
       changed.maxBatchEntries = LAST;
       changed.requestTimeout = 10 * T;
-      changed.verdicts = true;
     });
     return new Server(options, RecoveredLog.bootstrap(configuration));
   }

@@ -61,7 +61,6 @@ class DivergenceTest {
   private static Server start(RecoveredLog log) {
     return new Server(
         Server.options().with(options -> {
-          options.verdicts = true;
           options.quiescence = true;
         }),
         log);
@@ -158,16 +157,6 @@ class DivergenceTest {
     assertThat(sentChecks()).isEmpty();
     assertThat(server.core.verdicts().mayShare()).isTrue();
     assertThat(server.core.verdicts().isMarkedDiverged()).isFalse();
-  }
-
-  @Test
-  @DisplayName("a restarted server whose transport carries no verdicts waits for none")
-  void withoutVerdicts() {
-    server = new Server(Server.options(), Server.storedLog(new HardState(1, null, 0), 1));
-    take(10, RIGHT);
-    heartbeatOfB();
-    assertThat(sentChecks()).isEmpty();
-    assertThat(server.core.verdicts().unconfirmed()).isFalse();
   }
 
   @Test

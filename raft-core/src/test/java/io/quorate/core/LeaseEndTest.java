@@ -27,7 +27,6 @@ class LeaseEndTest {
             Server.options(1, 1 << 20).with(options -> {
               options.checkQuorum = true;
               options.stickiness = true;
-              options.verdicts = true;
               options.leaseShare = lease ? 0.9 : 0;
             }),
             RecoveredLog.bootstrap(voters(A, B, C)))

@@ -19,6 +19,7 @@ import io.quorate.core.api.TransferRequest;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.AppendEntriesResponse.Accepted;
+import io.quorate.message.ExtensionMessage;
 import io.quorate.message.FollowerReport;
 import io.quorate.message.Message;
 import io.quorate.message.PreVote;
@@ -256,11 +257,13 @@ class QuiescenceTest {
   void repeatsRead() {
     Server follower = quiescentFollower();
     follower.step(new Input.Reads(List.of(new Server.Read("r"))));
-    List<Message> question = sent(follower.flush());
+    long request =
+        ReadQuestion.of((ExtensionMessage) sent(follower.flush()).get(0)).request();
     assertThat(follower.core.nextDeadline()).isEqualTo(follower.now + 2 * HEARTBEAT);
 
     follower.pass(2 * HEARTBEAT);
-    assertThat(sent(follower.flush())).hasSize(1).isEqualTo(question);
+    assertThat(sent(follower.flush()))
+        .containsExactly(new ReadIndex(LogId.FIRST, A, B, 1, request));
   }
 
   @Test

@@ -150,7 +150,7 @@ class ReadQuestionTest {
     follower.receiveAppend(B, 1, EntryId.NONE, 0);
     follower.settle();
     for (String read : List.of("first", "second")) {
-      follower.step(new Input.Reads(List.of(new Server.Read(read)), true));
+      follower.step(new Input.Reads(List.of(new Server.Read(read))));
       follower.pass(T / 10);
     }
 

@@ -25,12 +25,14 @@ import io.quorate.core.quorum.Quorum;
 import io.quorate.core.quorum.VoteTally;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.AppendEntriesResponse.Accepted;
+import io.quorate.message.ExtensionMessage;
 import io.quorate.message.FollowerReport;
 import io.quorate.message.InstallSnapshot;
 import io.quorate.message.InstallSnapshotResponse;
 import io.quorate.message.PreVoteResponse;
 import io.quorate.message.ReadIndex;
 import io.quorate.message.ReadIndexResponse;
+import io.quorate.message.ReadQuestion;
 import io.quorate.message.TimeoutNow;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
@@ -187,7 +189,8 @@ class StrayInputsTest {
     void strayAnswers() {
       Server server = followerOfB();
       server.read("r");
-      ReadIndex request = (ReadIndex) sent(server.flush()).get(0);
+      ReadQuestion request =
+          ReadQuestion.of((ExtensionMessage) sent(server.flush()).get(0));
 
       assertIgnored(
           server,

@@ -58,7 +58,6 @@ class ThriftTest {
     CoreOptions options = Server.options().with(draft -> {
       draft.thriftWindow = WINDOW;
       draft.commitDelay = DELAY;
-      draft.verdicts = true;
       draft.heartbeatInterval = T / 2;
     });
     leader = new Server(options, RecoveredLog.bootstrap(configuration)).becomeLeader();

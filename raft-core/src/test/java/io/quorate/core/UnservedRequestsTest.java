@@ -15,9 +15,11 @@ import io.quorate.core.api.CoreOptions;
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
 import io.quorate.core.api.Refusal;
+import io.quorate.message.ExtensionMessage;
 import io.quorate.message.PreVoteResponse;
 import io.quorate.message.ReadIndex;
 import io.quorate.message.ReadIndexResponse;
+import io.quorate.message.ReadQuestion;
 import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;
@@ -45,7 +47,8 @@ class UnservedRequestsTest {
   /** Returns the refusals of a read for which the leader names this index. */
   private static List<Refusal> refusals(Server follower, long index) {
     follower.read("r");
-    ReadIndex question = (ReadIndex) sent(follower.flush()).get(0);
+    ReadQuestion question =
+        ReadQuestion.of((ExtensionMessage) sent(follower.flush()).get(0));
     follower.receive(new ReadIndexResponse(LogId.FIRST, B, A, 1, question.request(), index));
     return only(Effect.ReadsFailed.class, follower.flush()).stream()
         .map(Effect.ReadsFailed::reason)

@@ -50,7 +50,6 @@ class WaitCheckTest {
   private final List<Effect> effects = new ArrayList<>();
   private NodeId leader = B;
   private long commit;
-  private boolean leaderAnswers = true;
 
   /** The callers of this follower wait as long as its entries. */
   private boolean hasCallers = true;
@@ -83,7 +82,7 @@ class WaitCheckTest {
       server.now += T / 10;
       if (hasCallers) {
         long wait = commit < server.core.lastIndex() ? server.core.waits().forCommit() + T / 10 : 0;
-        server.step(new Input.RequestsWaiting(wait, false, 0, leaderAnswers, null));
+        server.step(new Input.RequestsWaiting(wait, false, 0, null));
       }
       server.receiveAppend(leader, server.core.term(), server.core.status().last(), commit);
       effects.addAll(server.settle());
@@ -228,18 +227,6 @@ class WaitCheckTest {
     }
   }
 
-  @Test
-  @DisplayName("a leader of an earlier release is not blamed for offers that it cannot answer")
-  void earlierRelease() {
-    leaderAnswers = false;
-    commit = 1;
-    follow(B);
-    for (int i = 0; i < 5; i++) {
-      assertThat(answerTo(Signal.CHALLENGE, 1)).isEqualTo(Signal.OFFER);
-      hear(1);
-    }
-  }
-
   private boolean takesOffer() {
     effects.clear();
     tell(C, Signal.OFFER, 7, 1);
@@ -333,9 +320,9 @@ class WaitCheckTest {
     hasCallers = false;
     commit = 1;
     follow(B);
-    server.step(new Input.RequestsWaiting(0, false, 0, leaderAnswers, C));
+    server.step(new Input.RequestsWaiting(0, false, 0, C));
     assertThat(answerTo(Signal.CHALLENGE, 1)).isEqualTo(Signal.OFFER);
-    server.step(new Input.RequestsWaiting(0, false, 0, leaderAnswers, B));
+    server.step(new Input.RequestsWaiting(0, false, 0, B));
     assertThat(answerTo(Signal.CHALLENGE, 1)).isEqualTo(Signal.SUPPORT);
     assertThat(server.core.waits().leaderReplacedAt(server.now)).isNull();
 
@@ -351,7 +338,7 @@ class WaitCheckTest {
     commit = 1;
     follow(B);
     hear(1);
-    server.step(new Input.RequestsWaiting(0, false, 0, leaderAnswers, B));
+    server.step(new Input.RequestsWaiting(0, false, 0, B));
 
     tell(C, Signal.CHALLENGE, 7, 1);
     server.receiveVoteRequest(C, 2, new EntryId(1, 1));
@@ -440,9 +427,9 @@ class WaitCheckTest {
     hasCallers = false;
     commit = 1;
     follow(B);
-    server.step(new Input.RequestsWaiting(9 * T, false, 0, leaderAnswers, null));
+    server.step(new Input.RequestsWaiting(9 * T, false, 0, null));
     assertThat(questionAfter(9)).isEqualTo(Signal.WAITING);
-    server.step(new Input.RequestsWaiting(10 * T, true, 0, leaderAnswers, null));
+    server.step(new Input.RequestsWaiting(10 * T, true, 0, null));
     replace();
   }
 
@@ -456,7 +443,7 @@ class WaitCheckTest {
       assertThat(questionAfter(3)).isEqualTo(Signal.WAITING);
       serveThenStall(1);
     }
-    server.step(new Input.RequestsWaiting(timeOut ? 0 : 5 * T, timeOut, 0, leaderAnswers, null));
+    server.step(new Input.RequestsWaiting(timeOut ? 0 : 5 * T, timeOut, 0, null));
     assertThat(questionAfter(3)).isEqualTo(Signal.CHALLENGE);
 
     serveThenStall(40);
@@ -477,7 +464,7 @@ class WaitCheckTest {
     server.flush();
     server.pass(T);
     server.settle();
-    server.step(new Input.RequestsWaiting(0, true, 0, leaderAnswers, null));
+    server.step(new Input.RequestsWaiting(0, true, 0, null));
 
     assertThat(questionAfter(3)).isEqualTo(Signal.WAITING);
   }
@@ -488,7 +475,7 @@ class WaitCheckTest {
     follow(B);
     for (int i = 0; i < 6; i++) {
       server.now += T;
-      server.step(new Input.RequestsWaiting(server.now, false, server.now, leaderAnswers, null));
+      server.step(new Input.RequestsWaiting(server.now, false, server.now, null));
       effects.addAll(server.flush());
     }
     assertThat(lastMessage().type()).isEqualTo(Signal.CHALLENGE);

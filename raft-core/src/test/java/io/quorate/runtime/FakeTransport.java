@@ -18,9 +18,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Keeps the sent messages. Tests deliver the received ones. */
 public final class FakeTransport implements Transport {
-  /** Set this before the node starts. */
-  public boolean supportsExtensions;
-
   /** An address at which others could not connect. */
   public static final String UNREACHABLE = "unreachable";
 
@@ -144,10 +141,5 @@ public final class FakeTransport implements Transport {
     if (closeFailure != null) {
       throw closeFailure;
     }
-  }
-
-  @Override
-  public boolean supportsExtensions() {
-    return supportsExtensions;
   }
 }

@@ -13,7 +13,6 @@ import io.quorate.memory.MemoryLogStorage;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
-import io.quorate.runtime.feature.MemberFeatures;
 import io.quorate.runtime.start.NodeSettings;
 import io.quorate.runtime.start.StartMode;
 import io.quorate.runtime.storage.ServerResources;
@@ -134,10 +133,5 @@ public final class SteppedServer {
     public void runAside(Runnable task) {
       task.run();
     }
-  }
-
-  /** Returns the features that a server knows of the members. */
-  public static MemberFeatures supportOf(ServerRuntime server) {
-    return server.parts().memberFeatures;
   }
 }

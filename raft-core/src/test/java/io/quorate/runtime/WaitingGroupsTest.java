@@ -63,7 +63,6 @@ class WaitingGroupsTest {
     assertThat(isReady()).isTrue();
     assertThat(node.health().ready()).isFalse();
     assertThat(server.runtime.health(Set.of()).findings())
-        .filteredOn(finding -> !finding.kind().equals("no-extensions"))
         .singleElement()
         .asString()
         .contains("no answer from [c]", "group 2");

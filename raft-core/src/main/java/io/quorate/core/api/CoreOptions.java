@@ -52,7 +52,6 @@ import org.jspecify.annotations.Nullable;
  * @param witness whether this server has no state machine ({@code Witnesses})
  * @param joinsBySnapshot whether a member that joins with an empty log gets a snapshot, because the
  *     state may have data from before the first entry
- * @param verdicts whether the transport carries the messages that tell whose state is wrong
  * @param maxListedFailures number of left-out commands above which the hard state abbreviates them
  *     ({@code FailedCommandList})
  */
@@ -85,9 +84,7 @@ public record CoreOptions(
     @Nullable NodeId relayFrom,
     boolean witness,
     boolean joinsBySnapshot,
-    boolean verdicts,
     int maxListedFailures) {
-
   public CoreOptions {
     if (heartbeatInterval <= 0 || heartbeatInterval >= electionTimeout) {
       throw new IllegalArgumentException("heartbeat interval "
@@ -172,7 +169,6 @@ public record CoreOptions(
     public @Nullable NodeId relayFrom;
     public boolean witness;
     public boolean joinsBySnapshot;
-    public boolean verdicts;
     public int maxListedFailures = 32;
 
     private Draft() {}
@@ -206,7 +202,6 @@ public record CoreOptions(
       relayFrom = options.relayFrom;
       witness = options.witness;
       joinsBySnapshot = options.joinsBySnapshot;
-      verdicts = options.verdicts;
       maxListedFailures = options.maxListedFailures;
     }
 
@@ -240,7 +235,6 @@ public record CoreOptions(
           relayFrom,
           witness,
           joinsBySnapshot,
-          verdicts,
           maxListedFailures);
     }
   }

@@ -29,14 +29,8 @@ public sealed interface Input {
   /**
    * Linearizable reads. The core answers each one with {@link Effect.ReadsReady} or
    * {@link Effect.ReadsFailed}, which contain the same objects.
-   *
-   * @param namesDisk whether the leader understands a question that names the disk of this server
    */
-  record Reads(List<ReadRequest> reads, boolean namesDisk) implements Request {
-    public Reads(List<ReadRequest> reads) {
-      this(reads, false);
-    }
-  }
+  record Reads(List<ReadRequest> reads) implements Request {}
 
   /**
    * A write is on disk, and so are all writes before it.
@@ -70,7 +64,6 @@ public sealed interface Input {
    *     unready
    * @param leaderHeardAt time of the last heartbeat of the leader's server, or
    *     {@link WaitLimits#NEVER}
-   * @param leaderAnswers whether the leader's release and transport let it answer questions
    * @param degradedLeader the leader, if this server has lately helped to replace it in any group
    *     and a round trip to it still takes seconds
    */
@@ -78,11 +71,9 @@ public sealed interface Input {
       long nanos,
       boolean areFailing,
       long leaderHeardAt,
-      boolean leaderAnswers,
-      @Nullable NodeId degradedLeader)
-      implements Input {
+      @Nullable NodeId degradedLeader) implements Input {
     public static final RequestsWaiting NONE =
-        new RequestsWaiting(0, false, WaitLimits.NEVER, false, null);
+        new RequestsWaiting(0, false, WaitLimits.NEVER, null);
   }
 
   /**

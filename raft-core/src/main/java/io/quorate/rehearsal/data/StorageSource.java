@@ -27,7 +27,7 @@ public record StorageSource(LogStorage storage, SnapshotStore store) implements 
 
   @Override
   public Bytes facts(GroupId group) throws IOException {
-    return storage.supportsExtensions() ? storage.facts(group) : Bytes.EMPTY;
+    return storage.facts(group);
   }
 
   @Override

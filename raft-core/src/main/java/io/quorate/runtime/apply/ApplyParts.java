@@ -14,8 +14,7 @@ import io.quorate.runtime.digest.DigestParts;
 import io.quorate.runtime.digest.DigestScheduler;
 import io.quorate.runtime.durable.LightSnapshots;
 import io.quorate.runtime.durable.StateBatch;
-import io.quorate.runtime.feature.Feature;
-import io.quorate.runtime.feature.MemberFeatures;
+import io.quorate.runtime.feature.MemberPings;
 import io.quorate.runtime.metrics.CommandMeter;
 import io.quorate.runtime.proposal.AutomaticEntries;
 import io.quorate.runtime.read.Watches;
@@ -51,7 +50,7 @@ public final class ApplyParts<C, R> implements AutomaticEntries.Needs {
 
   private final ProposalLinger linger;
   private final Watches watches;
-  private final MemberFeatures memberFeatures;
+  private final MemberPings pings;
   private final @Nullable KeySettings<R> keys;
 
   public ApplyParts(
@@ -60,7 +59,7 @@ public final class ApplyParts<C, R> implements AutomaticEntries.Needs {
       RestoredState restored,
       SnapshotParts snapshots,
       CallbackExecutor callbacks,
-      MemberFeatures memberFeatures,
+      MemberPings pings,
       CommandMeter meter,
       DigestParts digestParts) {
     this.node = node;
@@ -77,7 +76,7 @@ public final class ApplyParts<C, R> implements AutomaticEntries.Needs {
             restored.failedBatch(),
             restored.failedBatchWriter());
     LightSnapshots light =
-        durable == null ? null : new LightSnapshots(node, durable, memberFeatures, refCount, start);
+        durable == null ? null : new LightSnapshots(node, durable, pings, refCount);
     commands =
         new CommandApplier<>(application, node.loop(), restored, transaction, node.self(), gate);
     digests = new DigestScheduler(stateMachine, node, commands::last, digestParts);
@@ -85,7 +84,7 @@ public final class ApplyParts<C, R> implements AutomaticEntries.Needs {
         new StateCapture(node, stateMachine, commands, snapshots, callbacks, restored, light);
     linger = new ProposalLinger(node.loop());
     watches = new Watches(node.workers(), gate::isClosed);
-    this.memberFeatures = memberFeatures;
+    this.pings = pings;
     keys = application.keys();
     lastSnapshot =
         new ShutdownSnapshot(node.core(), commands, snapshots, keys == null ? null : light);
@@ -151,7 +150,7 @@ public final class ApplyParts<C, R> implements AutomaticEntries.Needs {
   public boolean isExtensionSafe() {
     return hasKeys()
         || node.core().status().configuration().members().stream()
-            .allMatch(member -> memberFeatures.supports(member, Feature.KEYS));
+            .allMatch(member -> member.equals(node.self()) || pings.answers(member));
   }
 
   public void start() {

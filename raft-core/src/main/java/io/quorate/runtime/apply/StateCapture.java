@@ -17,7 +17,6 @@ import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.context.QuorumMonitor;
 import io.quorate.runtime.durable.FullSnapshotDemand;
 import io.quorate.runtime.durable.LightSnapshots;
-import io.quorate.runtime.durable.LightSnapshots.Choice;
 import io.quorate.runtime.request.CallbackExecutor;
 import io.quorate.runtime.snapshot.AbsenceRetention;
 import io.quorate.runtime.snapshot.Compaction;
@@ -272,11 +271,7 @@ public final class StateCapture {
     // A full disk must first be freed. The core repeats its request for a copy.
     boolean isCopyAsked = !requested.isEmpty() || (copies.isOpen() && !(needed && isDiskShort()));
     boolean asked = needed || isCopyAsked;
-    Choice choice = light == null || isCopyAsked ? Choice.COPY : light.choose(now);
-    if (choice == Choice.LATER && !asked) {
-      trigger.postpone(now + LightSnapshots.RETRY_NANOS);
-      return;
-    }
+    boolean isCopy = light == null || isCopyAsked || light.needsCopies();
     owesCompaction |=
         light == null || needed || !requested.isEmpty() || trigger.isLimitReached(applied, now);
     needed = false;
@@ -294,7 +289,7 @@ public final class StateCapture {
       owesCompaction = false;
       trigger.onReceived(Math.max(0, applied - newest), now);
       commands.sessions().forgetSkipped(status.base().index());
-    } else if (choice == Choice.COPY && (isCopyAsked || !isDiskShort())) {
+    } else if (isCopy && (isCopyAsked || !isDiskShort())) {
       capture(now, commands.sessions().capture(), requested);
     } else if (applied > newest) {
       write(null, commands.sessions().capture(), requested);
@@ -392,7 +387,7 @@ public final class StateCapture {
     writing = snapshots.write(
         new SnapshotWriter.Task(applied, sessions, capture, sync, List.copyOf(served))
             .compactingIf(owesCompaction)
-            .keptIf(capture != null && light != null && light.chooseToKeep()));
+            .keptIf(capture != null && light != null && !light.needsCopies()));
     served.clear();
   }
 

@@ -1,17 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.feature;
 
-import io.quorate.message.AppendEntries;
-import io.quorate.message.CopiedEntries;
-import io.quorate.message.Message;
 import io.quorate.model.Bytes;
-import io.quorate.model.EntryKind;
 import io.quorate.model.GroupId;
 import io.quorate.model.LogEntry;
 import io.quorate.model.UnknownFormatException;
 import io.quorate.wire.Fields;
 import java.io.IOException;
-import java.util.List;
 import java.util.OptionalInt;
 
 /**
@@ -23,19 +18,6 @@ public final class Extensions {
   public static final int ABBREVIATED_FAILURES = Fields.FIRST_REQUIRED + 1;
 
   private Extensions() {}
-
-  /** Returns whether a message contains an extension entry. */
-  public static boolean hasEntry(Message message) {
-    List<LogEntry> entries = message instanceof AppendEntries append
-        ? append.entries()
-        : message instanceof CopiedEntries copied ? copied.entries() : List.of();
-    for (LogEntry entry : entries) {
-      if (entry.kind() == EntryKind.EXTENSION) {
-        return true;
-      }
-    }
-    return false;
-  }
 
   /** Returns why this server cannot apply an extension entry of an unknown kind. */
   public static IOException unknown(LogEntry entry) {

@@ -4,7 +4,6 @@ package io.quorate.runtime.health;
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.health.GroupFindings.Problem;
-import io.quorate.text.FindingKind;
 import io.quorate.text.SafeLogger;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -64,10 +63,8 @@ final class FindingLog {
     }
   }
 
-  /** Returns whether the log names a finding that can end while the server runs, and has not. */
+  /** Returns whether the log names a finding that has not ended. */
   synchronized boolean awaitsEnd() {
-    return lastSeen.entrySet().stream()
-        .anyMatch(entry -> !entry.getValue().hasEnded
-            && !FindingKind.NO_EXTENSIONS.is(entry.getKey().kind()));
+    return lastSeen.values().stream().anyMatch(seen -> !seen.hasEnded);
   }
 }

@@ -10,7 +10,6 @@ import io.quorate.runtime.network.ServerContacts;
 import io.quorate.runtime.request.RecentShare;
 import io.quorate.runtime.storage.DiskMonitor;
 import io.quorate.runtime.worker.Workers;
-import io.quorate.spi.LogStorage;
 import io.quorate.spi.Transport;
 import io.quorate.text.Failures;
 import io.quorate.text.FindingKind;
@@ -24,6 +23,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -38,19 +38,24 @@ public final class ServerHealth {
   private static final long HANGING_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   private final Transport transport;
+  private final Supplier<List<Finding>> incompatible;
   private final DiskMonitor disk;
   private final SyncMeter syncs;
   private final Workers workers;
-  private final @Nullable Finding noExtensions;
   private final FindingLog log = new FindingLog();
   private final AllClearLog allClear;
   private final ServerContacts contacts;
   private final RecentShare timeouts = new RecentShare();
   private final RecentShare pauses = new RecentShare();
 
+  /**
+   * Creates the health of a server.
+   *
+   * @param incompatible tells the findings about members with which this server cannot work
+   */
   public ServerHealth(
       Transport transport,
-      LogStorage storage,
+      Supplier<List<Finding>> incompatible,
       DiskMonitor disk,
       SyncMeter syncs,
       Workers workers,
@@ -58,13 +63,10 @@ public final class ServerHealth {
     this.contacts = contacts;
     this.workers = workers;
     this.transport = transport;
+    this.incompatible = incompatible;
     this.disk = disk;
     this.syncs = syncs;
     this.allClear = new AllClearLog(transport.self(), workers, log);
-    this.noExtensions = NoExtensionsFinding.of(transport, storage);
-    if (noExtensions != null) {
-      log.onSeen(transport.self(), List.of(noExtensions), workers.nanoTime());
-    }
   }
 
   public AllClearLog allClear() {
@@ -159,9 +161,6 @@ public final class ServerHealth {
     List<Finding> found = findings();
     found.addAll(ofNodes);
     addDegraded(found);
-    if (noExtensions != null) {
-      found.add(noExtensions);
-    }
     List<Finding> findings = Health.findings(List.of(new Health(isLive, true, "", found))).stream()
         .filter(finding -> !isExplained(finding))
         .toList();
@@ -200,7 +199,7 @@ public final class ServerHealth {
   }
 
   private List<Finding> findings() {
-    List<Finding> findings = new ArrayList<>();
+    List<Finding> findings = new ArrayList<>(incompatible.get());
     Finding ofDisk = diskFinding();
     if (ofDisk != null) {
       findings.add(ofDisk);

@@ -175,11 +175,7 @@ public final class ServiceMonitor {
       degradedLeader = degraded;
       ServerContacts.Contact contact = leader == null ? null : contacts.of(leader);
       toCore.accept(new Input.RequestsWaiting(
-          wait,
-          fail,
-          contact == null ? NEVER : contact.heardAt(),
-          leader != null && shared.canTell(leader),
-          degraded));
+          wait, fail, contact == null ? NEVER : contact.heardAt(), degraded));
     }
   }
 

@@ -9,7 +9,6 @@ import io.quorate.model.NodeId;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 
 /**
  * The signs of slowness that any group of a server has seen. One group can take its server from a
@@ -25,16 +24,10 @@ public final class SharedWaits {
 
   private final Map<NodeId, Long> waitingAt = new ConcurrentHashMap<>();
   private final Map<NodeId, Long> replacedAt = new ConcurrentHashMap<>();
-  private final Predicate<NodeId> canTell;
   private volatile long groupSlowAt = NEVER;
 
   /** Time at which the allowance for questions is full again. Guarded by this. */
   private long refilledAt = NEVER;
-
-  /** Creates an object that learns from this test which servers can say that they wait. */
-  public SharedWaits(Predicate<NodeId> canTell) {
-    this.canTell = canTell;
-  }
 
   /**
    * Returns whether a message of a core may leave. The plain questions of a thousand groups would
@@ -78,13 +71,9 @@ public final class SharedWaits {
     return replacedAt.getOrDefault(leader, NEVER) > since;
   }
 
-  /** Returns whether another server has said after this time that it waits, or cannot say so. */
+  /** Returns whether another server has said after this time that it waits. */
   boolean mayWait(NodeId server, long since) {
-    return waitingAt.getOrDefault(server, NEVER) > since || !canTell(server);
-  }
-
-  boolean canTell(NodeId server) {
-    return canTell.test(server);
+    return waitingAt.getOrDefault(server, NEVER) > since;
   }
 
   void onGroupSlow(long now) {

@@ -4,8 +4,7 @@ package io.quorate.runtime.multigroup;
 import io.quorate.message.ExtensionMessage;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
-import io.quorate.runtime.feature.Feature;
-import io.quorate.runtime.feature.MemberFeatures;
+import io.quorate.runtime.feature.MemberPings;
 import io.quorate.runtime.multigroup.GroupDataMessage.State;
 import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.storage.SharedLog;
@@ -40,7 +39,7 @@ public final class GroupDataExchange {
   private final NodeId self;
   private final WaitingGroups waiting;
   private final SharedLog log;
-  private final MemberFeatures features;
+  private final MemberPings pings;
   private final MessageSender sender;
   private final Workers workers;
 
@@ -53,13 +52,13 @@ public final class GroupDataExchange {
       NodeId self,
       WaitingGroups waiting,
       SharedLog log,
-      MemberFeatures features,
+      MemberPings pings,
       MessageSender sender,
       Workers workers) {
     this.self = self;
     this.waiting = waiting;
     this.log = log;
-    this.features = features;
+    this.pings = pings;
     this.sender = sender;
     this.workers = workers;
   }
@@ -80,8 +79,7 @@ public final class GroupDataExchange {
   }
 
   private void ask(NodeId seed, List<GroupId> groups) {
-    // An earlier release ignores the question, which is all that it needs to do.
-    if (features.supports(seed, Feature.EXTENSION_MESSAGES)) {
+    if (pings.answers(seed)) {
       Map<GroupId, State> own = new TreeMap<>();
       groups.forEach(group -> own.put(group, State.WAITING));
       post(new Task(own.size(), () -> send(seed, GroupDataMessage.QUESTION, own)));

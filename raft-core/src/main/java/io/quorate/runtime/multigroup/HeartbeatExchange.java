@@ -23,7 +23,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /**
  * The other servers that have groups in common with this one. Sends them heartbeats, and notices
@@ -50,14 +49,6 @@ public final class HeartbeatExchange implements Workers.Handler<HeartbeatExchang
   /** The application wants all servers to spread their leaders. */
   record Spread(SpreadRule rule) implements Task {}
 
-  /**
-   * The way to follow a request to spread the leaders.
-   *
-   * @param ownGroups spreads the leaders among the groups of this server
-   * @param knowsPriorities returns whether another server knows {@link SpreadRule#BY_PRIORITY}
-   */
-  public record Spreader(Consumer<SpreadRule> ownGroups, Predicate<NodeId> knowsPriorities) {}
-
   private static final int MAX_FOLLOWED_REQUESTS = 100;
 
   private final NodeId self;
@@ -68,7 +59,7 @@ public final class HeartbeatExchange implements Workers.Handler<HeartbeatExchang
   private final MessageSender sender;
   private final ServerContacts contacts;
   private final BiConsumer<GroupId, Input> groups;
-  private final Spreader spreader;
+  private final Consumer<SpreadRule> spreader;
   private final Map<NodeId, HeartbeatPeer> neighbours = new TreeMap<>();
 
   /** Groups of this server whose members it does not know yet. Any neighbour may be one of them. */
@@ -102,7 +93,7 @@ public final class HeartbeatExchange implements Workers.Handler<HeartbeatExchang
       MessageSender sender,
       ServerContacts contacts,
       BiConsumer<GroupId, Input> groups,
-      Spreader spreader) {
+      Consumer<SpreadRule> spreader) {
     this.self = self;
     this.life = life;
     this.interval = Durations.nanos(config.heartbeatInterval());
@@ -199,7 +190,7 @@ public final class HeartbeatExchange implements Workers.Handler<HeartbeatExchang
     }
     spreadRequest = request;
     nextHeartbeat = now;
-    spreader.ownGroups.accept(
+    spreader.accept(
         WireSentinels.isByPriority(request) ? SpreadRule.BY_PRIORITY : SpreadRule.ALL_VOTERS);
   }
 
@@ -274,10 +265,7 @@ public final class HeartbeatExchange implements Workers.Handler<HeartbeatExchang
   private void sendHeartbeats() {
     List<Message> heartbeats = new ArrayList<>(neighbours.size());
     for (HeartbeatPeer heartbeatPeer : neighbours.values()) {
-      boolean isUnderstood = !WireSentinels.isByPriority(spreadRequest)
-          || spreader.knowsPriorities.test(heartbeatPeer.id);
-      heartbeats.add(
-          heartbeatPeer.heartbeat(self, isUnderstood ? spreadRequest : 0, workers.clockMillis()));
+      heartbeats.add(heartbeatPeer.heartbeat(self, spreadRequest, workers.clockMillis()));
     }
     sender.send(heartbeats);
   }

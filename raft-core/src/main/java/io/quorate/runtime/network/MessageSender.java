@@ -4,11 +4,13 @@ package io.quorate.runtime.network;
 import io.quorate.message.Message;
 import io.quorate.model.ClusterView;
 import io.quorate.model.GroupId;
+import io.quorate.model.NodeId;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.Transport;
 import io.quorate.text.Failures;
 import io.quorate.text.SafeLogger;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -24,6 +26,7 @@ public final class MessageSender {
   private final Workers workers;
   private final BusyLinks busyLinks;
   private final AtomicLong nextLogAt = new AtomicLong();
+  private volatile Set<NodeId> refused = Set.of();
 
   public MessageSender(Transport transport, Workers workers) {
     this.transport = transport;
@@ -36,7 +39,22 @@ public final class MessageSender {
     return busyLinks;
   }
 
+  /** Drops the messages to these servers from now on, and those to no others. */
+  public void refuse(Set<NodeId> servers) {
+    refused = servers;
+  }
+
   public void send(List<Message> messages) {
+    Set<NodeId> dropped = refused;
+    sendEvenIfRefused(
+        dropped.isEmpty()
+            ? messages
+            : messages.stream()
+                .filter(message -> !dropped.contains(message.to()))
+                .toList());
+  }
+
+  public void sendEvenIfRefused(List<Message> messages) {
     try {
       transport.send(messages);
     } catch (Throwable e) {

@@ -79,7 +79,7 @@ public final class StatusRelay implements Workers.Handler<Runnable> {
   /** Passes a page of another member to the responder, or the reason why there is none. */
   void ask(NodeId member, ClientRequest request, Consumer<ClientResponse> responder) {
     if (!answers.test(member)) {
-      responder.accept(failure("does not hear " + member + ", or " + member + " is older"));
+      responder.accept(failure("does not hear " + member));
       return;
     }
     long number = register(member, responder);

@@ -82,7 +82,7 @@ public final class FailedCommandListWriter {
 
   /** Returns the facts that the next batch must replace. */
   Map<GroupId, Bytes> takeFacts() throws IOException {
-    if (changed.isEmpty() || !storage.supportsExtensions()) {
+    if (changed.isEmpty()) {
       changed.clear();
       return Map.of();
     }

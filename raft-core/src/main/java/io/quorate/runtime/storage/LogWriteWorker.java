@@ -88,7 +88,7 @@ final class LogWriteWorker implements Workers.Handler<LogWriteWorker.Task> {
   private synchronized void store(BatchNote note) throws NodeFailure {
     try {
       // A slow commit can end after its group was closed and deleted.
-      if (storage.supportsExtensions() && storage.groups().contains(note.group)) {
+      if (storage.groups().contains(note.group)) {
         writeAndMeasure(
             List.of(new LogWrite(note.group, null, null, 0, List.of())),
             Map.of(note.group, note.batch.replaceIn(storage.facts(note.group))));

@@ -46,8 +46,6 @@ final class JournalServer {
   @Nullable
   KeySettings<String> keys;
 
-  boolean supportsExtensions = true;
-
   private final RaftConfig config;
   private final SplittableRandom random;
   private StartMode startMode = new StartMode.Bootstrap(ClusterConfiguration.ofVoters(List.of(A)));
@@ -60,7 +58,6 @@ final class JournalServer {
   /** Starts the node, and lets it lead. */
   JournalServer start(StateMachine<String, String> stateMachine) throws IOException {
     FakeTransport transport = new FakeTransport(A);
-    transport.supportsExtensions = supportsExtensions;
     storage = MemoryLogStorage.open(log);
     node = NodeStarter.start(
         new ServerResources(transport, storage, MemorySnapshotStore.open(snapshots)),

@@ -10,7 +10,6 @@ import io.quorate.Entry;
 import io.quorate.OutcomeUnknownException;
 import io.quorate.OverloadedException;
 import io.quorate.TimedStateMachine;
-import io.quorate.UnavailableException;
 import io.quorate.runtime.SteppedNode;
 import io.quorate.runtime.SteppedNode.TrackedRequest;
 import io.quorate.runtime.context.KeySettings;
@@ -86,46 +85,6 @@ class KeysAndTimersTest {
         .isInstanceOfSatisfying(
             OutcomeUnknownException.class, e -> assertThat(e.isHandled()).isTrue());
     assertThat(journal.committed).isEqualTo("ab");
-  }
-
-  @Test
-  @DisplayName("a transport without extensions keeps the keys off, and the failure says so")
-  void withoutSupport() throws IOException {
-    server.supportsExtensions = false;
-    Journal journal = new Journal();
-    server.start(journal);
-    var request = once("key", "a");
-    server.workers.pass(SteppedNode.CONFIG.requestTimeout().toNanos());
-    assertThat(request.failure())
-        .isInstanceOf(UnavailableException.class)
-        .hasMessageContaining("not switched on");
-    assertThat(journal.committed).isEmpty();
-  }
-
-  @Test
-  @DisplayName("a command waits behind one with a key, but not for keys that stay off")
-  void behindAKey() throws IOException {
-    server.supportsExtensions = false;
-    Journal journal = new Journal();
-    server.start(journal);
-    var keyed = server.node.proposeOnce("key", "a", Duration.ofMinutes(1));
-    var plain = server.node.propose("b", Duration.ofMinutes(1));
-    server.workers.pass(SECONDS.toNanos(2));
-    assertThat(plain).isNotDone();
-    server.workers.pass(SECONDS.toNanos(2));
-    assertThat(plain).isCompleted();
-    assertThat(keyed).isNotDone();
-  }
-
-  @Test
-  @DisplayName("a command with a short timeout does not fail because the keys are off")
-  void hastyBehindAKey() throws IOException {
-    server.supportsExtensions = false;
-    server.start(new Journal());
-    var unused = server.node.proposeOnce("key", "a", Duration.ofMinutes(1));
-    var plain = server.node.propose("b", Duration.ofMillis(200));
-    server.workers.pass(SECONDS.toNanos(1));
-    assertThat(plain).isCompleted();
   }
 
   @Test

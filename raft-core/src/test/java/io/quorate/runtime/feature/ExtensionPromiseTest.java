@@ -38,7 +38,6 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -71,20 +70,29 @@ class ExtensionPromiseTest {
   }
 
   private void noteFeatures() {
-    FeatureMessage question = new FeatureMessage(9, Set.of());
-    note(
-        "question for features",
-        question,
-        question.toMessage(A, B, FeatureMessage.QUESTION),
-        FeatureMessage::of);
-    for (Feature feature : Feature.values()) {
-      FeatureMessage answer = new FeatureMessage(9, Set.of(feature));
-      note(
-          "feature " + feature,
-          answer,
-          answer.toMessage(A, B, FeatureMessage.ANSWER),
-          FeatureMessage::of);
-    }
+    note("question for features", ping(1, 0));
+    Map.ofEntries(
+            Map.entry("EXTENSION_MESSAGES", 0),
+            Map.entry("EXTENSION_STORAGE", 1),
+            Map.entry("STATE_VERDICTS", 2),
+            Map.entry("LIGHT_SNAPSHOTS", 3),
+            Map.entry("KEYS", 4),
+            Map.entry("BACKLOGS", 5),
+            Map.entry("PATIENCE", 6),
+            Map.entry("STATUS_RELAY", 10),
+            Map.entry("WAITS", 11),
+            Map.entry("READ_QUESTIONS", 12),
+            Map.entry("SPREAD_BY_PRIORITY", 16))
+        .forEach((name, bit) -> {
+          assertThat(Ping.OWN & (1L << bit)).as(name).isNotZero();
+          note("feature " + name, ping(2, 1L << bit));
+        });
+  }
+
+  private static Message ping(int kind, long features) {
+    ExtensionMessage message = new Ping(9, features).toMessage(A, B, kind);
+    assertThat(Ping.of(message)).isEqualTo(new Ping(9, features));
+    return message;
   }
 
   private void noteExtensions() {

@@ -7,7 +7,6 @@ import static io.quorate.runtime.SteppedNode.C;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.Codec;
 import io.quorate.RaftNode;
@@ -51,7 +50,6 @@ import io.quorate.wire.WireWriter;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -124,35 +122,6 @@ class LaterReleaseTest {
     node.workers.runAll();
     assertThat(node.node.status().role()).isEqualTo(RaftRole.LEADER);
     assertThat(node.node.status().term()).isEqualTo(term);
-  }
-
-  @Test
-  @DisplayName("a transport without support gets no extension, not even as an answer")
-  void transportWithoutSupport() {
-    SteppedNode node = new SteppedNode(A, B, C);
-    node.transport.deliver(
-        new FeatureMessage(0, Set.of()).toMessage(B, A, FeatureMessage.QUESTION));
-    node.workers.pass(2 * MemberFeatures.VALID_NANOS);
-    assertThat(node.transport.takeSent())
-        .isNotEmpty()
-        .noneMatch(ExtensionMessage.class::isInstance);
-  }
-
-  @Test
-  @DisplayName("a storage without support gets no extension entry, and none is acknowledged")
-  void storageWithoutSupport() {
-    SteppedNode node = new SteppedNode(A, B, C);
-    node.append(B, 1, EntryId.NONE, 0, EXTENSION);
-    node.workers.runAll();
-    assertThat(node.takeAcknowledged()).isEmpty();
-    assertThat(node.node.status().lastIndex()).isZero();
-
-    node.append(B, 1, EntryId.NONE, 0, new LogEntry(1, 1, EntryKind.NO_OP, Bytes.EMPTY));
-    node.workers.runAll();
-    assertThat(node.takeAcknowledged()).containsExactly(1L);
-    assertThatThrownBy(
-            () -> node.storage.writeWithFacts(List.of(), Map.of(GroupId.FIRST, Bytes.EMPTY)))
-        .isInstanceOf(UnsupportedOperationException.class);
   }
 
   @Test

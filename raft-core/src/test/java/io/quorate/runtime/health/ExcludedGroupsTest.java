@@ -53,9 +53,7 @@ class ExcludedGroupsTest {
     assertThat(health()).returns(false, Health::live).returns(false, Health::ready);
     assertThat(health(1L, 9L)).returns(false, Health::live).returns(false, Health::ready);
     assertThat(health(2L)).returns(true, Health::live).returns(true, Health::ready);
-    assertThat(health(2L).findings())
-        .extracting(Finding::kind)
-        .containsExactly("stopped", "no-extensions");
+    assertThat(health(2L).findings()).extracting(Finding::kind).containsExactly("stopped");
   }
 
   @Test

@@ -39,9 +39,7 @@ class ManyGroupsHealthTest {
 
   private String onlyProblem(Set<Long> excluded) {
     Health health = server.runtime.health(excluded);
-    assertThat(health.findings())
-        .extracting(Finding::kind)
-        .containsExactly("stopped", "no-extensions");
+    assertThat(health.findings()).extracting(Finding::kind).containsExactly("stopped");
     return health.findings().get(0).problem();
   }
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Health;
 import io.quorate.fixtures.FaultyStorage;
-import io.quorate.memory.MemoryLogStorage;
 import io.quorate.message.Message;
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
@@ -51,18 +50,13 @@ class ServerHealthTest {
     }
 
     @Override
-    public boolean supportsExtensions() {
-      return true;
-    }
-
-    @Override
     public void close() {}
   }
 
   private final SteppedWorkers workers = new SteppedWorkers();
   private final ServerHealth server = new ServerHealth(
       new CutTransport(),
-      MemoryLogStorage.create(),
+      List::of,
       new DiskMonitor(FaultyStorage.inMemory(), Optional::empty, workers, input -> {}),
       new SyncMeter("a", workers),
       workers,

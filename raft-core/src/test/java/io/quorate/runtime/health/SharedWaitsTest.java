@@ -11,17 +11,17 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class SharedWaitsTest {
-  private static final NodeId NEW = NodeId.of("new");
-  private static final NodeId OLD = NodeId.of("old");
+  private static final NodeId A = NodeId.of("a");
+  private static final NodeId B = NodeId.of("b");
 
-  private final SharedWaits waits = new SharedWaits(NEW::equals);
+  private final SharedWaits waits = new SharedWaits();
 
   @Test
-  void aServerThatCannotTellMayAlwaysWait() {
-    waits.onWaiting(NEW, 5);
-    assertThat(waits.mayWait(NEW, 4)).isTrue();
-    assertThat(waits.mayWait(NEW, 5)).isFalse();
-    assertThat(waits.mayWait(OLD, 5)).isTrue();
+  void aServerWaitsOnlyIfItHasSaidSo() {
+    waits.onWaiting(A, 5);
+    assertThat(waits.mayWait(A, 4)).isTrue();
+    assertThat(waits.mayWait(A, 5)).isFalse();
+    assertThat(waits.mayWait(B, 4)).isFalse();
   }
 
   @Test
@@ -40,7 +40,7 @@ class SharedWaitsTest {
   }
 
   private long admittedOfThousand(Signal type, long now) {
-    return Stream.generate(() -> new WaitMessage(type, 0, 0).toMessage(LogId.FIRST, OLD, NEW, 1))
+    return Stream.generate(() -> new WaitMessage(type, 0, 0).toMessage(LogId.FIRST, B, A, 1))
         .limit(1000)
         .filter(message -> waits.admits(message, now))
         .count();

@@ -10,7 +10,6 @@ import io.quorate.core.api.Input;
 import io.quorate.message.ServerHeartbeat;
 import io.quorate.message.ServerHeartbeat.Change;
 import io.quorate.model.GroupId;
-import io.quorate.model.NodeId;
 import io.quorate.runtime.FakeTransport;
 import io.quorate.runtime.SteppedWorkers;
 import io.quorate.runtime.network.MessageSender;
@@ -37,7 +36,6 @@ class HeartbeatExchangeTest {
 
   private final ServerContacts contacts = new ServerContacts();
   private final List<SpreadRule> followed = new ArrayList<>();
-  private final List<NodeId> upgraded = new ArrayList<>();
 
   private final HeartbeatExchange exchange = new HeartbeatExchange(
       transport.self(),
@@ -47,7 +45,7 @@ class HeartbeatExchangeTest {
       new MessageSender(transport, workers),
       contacts,
       told::put,
-      new HeartbeatExchange.Spreader(followed::add, upgraded::contains));
+      followed::add);
 
   private void heartbeat(long life, List<Change> changes, long last, long heard) {
     exchange.handle(List.of(
@@ -184,14 +182,12 @@ class HeartbeatExchangeTest {
   }
 
   @Test
-  @DisplayName("a request to spread by priority reaches no server that would ignore the priorities")
+  @DisplayName("a request to spread by priority travels with the heartbeats")
   void spreadByPriority() {
     exchange.handle(List.of(
         new HeartbeatExchange.Members(FIRST, List.of(A, B)),
         new HeartbeatExchange.Spread(SpreadRule.BY_PRIORITY)));
     assertThat(followed).containsExactly(SpreadRule.BY_PRIORITY);
-    assertThat(nextHeartbeat().spreadRequest()).isZero();
-    upgraded.add(B);
     assertThat(nextHeartbeat().spreadRequest()).isNegative();
   }
 

@@ -49,7 +49,7 @@ class HeartbeatNumbersTest {
           new MessageSender(transport, workers),
           new ServerContacts(),
           told::put,
-          new HeartbeatExchange.Spreader(rule -> {}, server -> true));
+          rule -> {});
       // The first heartbeat leaves before the second group has started.
       neighbours.handle(List.of(new HeartbeatExchange.Members(FIRST, List.of(A, B))));
       neighbours.handle(List.of(new HeartbeatExchange.Members(SECOND, List.of(A, B))));

@@ -83,7 +83,6 @@ public final class TestCluster<C, R, S extends StateMachine<C, R>> implements Au
     SplittableRandom random = new SplittableRandom(seed);
     this.network =
         new SimulatedNetwork(time, random.nextLong(), new SimulatedNetwork.Observer() {});
-    network.carryExtensions();
     this.servers = new TestServers<>(time, network, random, settings);
     for (int i = 0; i < size; i++) {
       servers.add();

@@ -83,7 +83,6 @@ class DifferentStatesTest {
 
   @BeforeEach
   void installRightRelease() {
-    servers.network.carryExtensions();
     List.of(N1, N2, N3, N4).forEach(id -> install(id, 0));
   }
 

@@ -115,7 +115,6 @@ class LeaderServiceTest {
   }
 
   private NodeId startServices(TestCluster<String, Integer, Words> cluster) {
-    cluster.network().queueExtensions();
     cluster.servers().forEach(id -> register(cluster, id));
     cluster.runUntil(() -> !running.isEmpty());
     return cluster.leader();

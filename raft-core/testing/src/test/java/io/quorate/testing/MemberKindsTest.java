@@ -299,9 +299,7 @@ class MemberKindsTest {
     servers.pass(ofSeconds(3));
     assertThat(servers.isReady(member)).isEqualTo(kind != Kind.REMOVED);
     assertThat(leader().status().configuration().isVoter(member)).isEqualTo(wasVoter);
-    assertThat(leader().health().findings())
-        .extracting(Finding::kind)
-        .containsExactly("no-extensions");
+    assertThat(leader().health().findings()).extracting(Finding::kind).isEmpty();
   }
 
   @ParameterizedTest

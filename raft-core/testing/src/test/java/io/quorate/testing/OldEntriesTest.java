@@ -46,7 +46,6 @@ class OldEntriesTest {
 
   @BeforeEach
   void form() {
-    servers.network.carryExtensions();
     List.of(N1, N2, N3).forEach(id -> servers.server(id).release = Sum::new);
     servers.form();
     servers.server(N2).release = () -> restarted;

@@ -77,13 +77,11 @@ class ReadinessTest {
     servers.pass(Duration.ofSeconds(25));
     assertThat(servers.node(N1).health().findings())
         .extracting(Finding::kind)
-        .containsExactly("snapshot-failed", "no-extensions");
+        .containsExactly("snapshot-failed");
 
     isFull.set(false);
     servers.pass(Duration.ofSeconds(30));
-    assertThat(servers.node(N1).health().findings())
-        .extracting(Finding::kind)
-        .containsExactly("no-extensions");
+    assertThat(servers.node(N1).health().findings()).extracting(Finding::kind).isEmpty();
     assertThat(attempts).hasValue(5);
   }
 
@@ -128,15 +126,13 @@ class ReadinessTest {
     servers.pass(Duration.ofSeconds(20));
     assertThat(servers.node(N1).health().findings())
         .extracting(Finding::kind)
-        .containsExactly("leader-service", "no-extensions");
+        .containsExactly("leader-service");
     assertThat(servers.node(N1).health().toString()).contains("the database is away");
     assertAllReady();
 
     isAway.set(false);
     servers.pass(Duration.ofSeconds(3));
     assertThat(running).hasValue(1);
-    assertThat(servers.node(N1).health().findings())
-        .extracting(Finding::kind)
-        .containsExactly("no-extensions");
+    assertThat(servers.node(N1).health().findings()).extracting(Finding::kind).isEmpty();
   }
 }

@@ -95,7 +95,6 @@ class ReplayCheckTest {
 
   @BeforeEach
   void installRightRelease() {
-    servers.network.carryExtensions();
     ALL.forEach(id -> install(id, RIGHT));
   }
 

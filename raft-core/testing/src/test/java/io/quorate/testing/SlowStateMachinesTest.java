@@ -52,7 +52,6 @@ class SlowStateMachinesTest {
   private final MixedServers servers = new MixedServers();
 
   private void form(NodeId... slow) {
-    servers.network.carryExtensions();
     ALL.forEach(id -> servers.server(id).appliesSingly = true);
     servers.form();
     List.of(slow).forEach(id -> servers.server(id).slow("apply", Duration.ofMillis(100)));

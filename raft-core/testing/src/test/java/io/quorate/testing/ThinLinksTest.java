@@ -49,7 +49,6 @@ class ThinLinksTest {
   private void start(RaftConfig config) {
     cluster = TestCluster.start(3, 5, config, () -> entry -> entry.index(), Codec.bytes());
     cluster.await(cluster.node(cluster.leader()).transferLeadership(N1));
-    cluster.network().queueExtensions();
     load(2, N2, N3);
     unready.clear();
     firstTerm = cluster.latestTermLed();

@@ -226,11 +226,6 @@ public final class RocksDbLogStorage implements LogStorage {
   }
 
   @Override
-  public boolean supportsExtensions() {
-    return true;
-  }
-
-  @Override
   public Bytes facts(GroupId group) throws IOException {
     openness.readLock().lock();
     try {

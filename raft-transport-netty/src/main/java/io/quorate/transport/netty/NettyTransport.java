@@ -140,16 +140,6 @@ public final class NettyTransport implements Transport {
     return Frame.MAX_BYTES - HEADER_BYTES;
   }
 
-  /**
-   * {@inheritDoc}
-   *
-   * <p>Always returns true. An extension message for a server of an older release is not sent.
-   */
-  @Override
-  public boolean supportsExtensions() {
-    return true;
-  }
-
   @Override
   public NodeId self() {
     return self;

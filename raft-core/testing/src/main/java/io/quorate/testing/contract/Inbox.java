@@ -2,7 +2,6 @@
 package io.quorate.testing.contract;
 
 import io.quorate.concurrent.Waits;
-import io.quorate.message.ExtensionMessage;
 import io.quorate.message.Message;
 import io.quorate.model.ClusterNumber;
 import io.quorate.model.GroupId;
@@ -30,7 +29,6 @@ final class Inbox implements Transport.Receiver {
   private final Set<NodeId> beingReceived = ConcurrentHashMap.newKeySet();
   private final CompletableFuture<ClusterNumber> told = new CompletableFuture<>();
   private volatile boolean closed;
-  private final boolean acceptsExtensions;
   private volatile @Nullable String violation;
 
   /**
@@ -38,8 +36,7 @@ final class Inbox implements Transport.Receiver {
    *
    * @param first gets each message on the transport's thread, before the inbox stores it
    */
-  Inbox(NodeId self, boolean acceptsExtensions, Consumer<Message> first) {
-    this.acceptsExtensions = acceptsExtensions;
+  Inbox(NodeId self, Consumer<Message> first) {
     this.self = self;
     this.first = first;
   }
@@ -52,20 +49,12 @@ final class Inbox implements Transport.Receiver {
     if (!message.to().equals(self)) {
       violation = message + " was delivered to " + self;
     }
-    if (message instanceof ExtensionMessage && !acceptsExtensions) {
-      violation = message + " was delivered to a receiver that does not accept extensions";
-    }
     if (!beingReceived.add(message.from())) {
       violation = message + " was delivered together with another one of " + message.from();
     }
     first.accept(message);
     beingReceived.remove(message.from());
     arrived.add(message);
-  }
-
-  @Override
-  public boolean acceptsExtensions() {
-    return acceptsExtensions;
   }
 
   @Override

@@ -204,7 +204,7 @@ final class LogAppendChecks {
 
   static void storesEveryKind(LogStorageRig rig) throws Exception {
     List<LogEntry> written = new ArrayList<>();
-    for (EntryKind kind : LogStorageRig.BASIC_KINDS) {
+    for (EntryKind kind : EntryKind.values()) {
       written.add(new LogEntry(written.size() + 1, 1, kind, ABC.toBytes()));
       written.add(new LogEntry(written.size() + 1, 1, kind, Bytes.EMPTY));
       byte[] part = {1, 2, 3, 4, 5};

@@ -4,7 +4,6 @@ package io.quorate.testing.contract;
 import static io.quorate.testing.contract.Assertions.assertEquals;
 import static io.quorate.testing.contract.Assertions.assertThrows;
 import static io.quorate.testing.contract.Assertions.assertTrue;
-import static io.quorate.testing.contract.LogExtensionChecks.ifSupported;
 import static io.quorate.testing.contract.LogStorageRig.G;
 import static io.quorate.testing.contract.LogStorageRig.base;
 import static io.quorate.testing.contract.LogStorageRig.entries;
@@ -89,18 +88,9 @@ public final class LogStorageContract {
     checks.add("stores large entries", LogAppendChecks::storesLarge);
     checks.add("stores empty payloads and every kind of entry", LogAppendChecks::storesEveryKind);
     checks.add("accepts empty batches and empty writes", LogAppendChecks::acceptsEmpty);
-    checks.add(
-        "stores extension entries, if it supports extensions",
-        ifSupported(LogExtensionChecks::storesEntries));
-    checks.add(
-        "keeps facts until they are replaced, if it supports extensions",
-        ifSupported(LogExtensionChecks::keepsFacts));
-    checks.add(
-        "removes facts with their group, if it supports extensions",
-        ifSupported(LogExtensionChecks::removesFacts));
-    checks.add(
-        "refuses facts together with their batch, if it supports extensions",
-        ifSupported(LogExtensionChecks::refusesFacts));
+    checks.add("keeps facts until they are replaced", LogFactChecks::keepsFacts);
+    checks.add("removes facts with their group", LogFactChecks::removesFacts);
+    checks.add("refuses facts together with their batch", LogFactChecks::refusesFacts);
     checks.add("allows reads during writes", ConcurrentReads::run);
     checks.add("refuses all calls after close", LogStorageContract::refusesUseAfterClose);
     checks.add("cannot be opened twice at the same time", LogStorageContract::refusesSecondOpen);

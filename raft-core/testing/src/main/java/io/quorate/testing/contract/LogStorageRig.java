@@ -33,11 +33,6 @@ final class LogStorageRig implements Closeable {
   static final ClusterConfiguration AB =
       ClusterConfiguration.ofVoters(List.of(NodeId.of("a"), NodeId.of("b")));
 
-  /** Kinds of entries that need no support for extensions. */
-  static final List<EntryKind> BASIC_KINDS = Arrays.stream(EntryKind.values())
-      .filter(kind -> kind != EntryKind.EXTENSION)
-      .toList();
-
   private final Place<LogStorage> place;
   private final Map<GroupId, NaiveLog> expected = new TreeMap<>();
   private LogStorage storage;

@@ -44,15 +44,7 @@ final class MessageChecks {
 
   static void carriesExtensions(TransportRig rig) throws Exception {
     Station a = rig.start(A);
-    if (!a.transport().supportsExtensions()) {
-      return;
-    }
     carry(SampleMessages.withExtensions(A, B), a, rig.start(B));
-    // The inbox of c fails the check if it gets an extension message.
-    Station c = rig.start(C);
-    a.connect(c);
-    a.transport().send(SampleMessages.withExtensions(A, C));
-    a.sendUntilArrived(numbered(A, C, GroupId.FIRST, 1), c);
   }
 
   /**

@@ -27,7 +27,7 @@ final class RandomWrites {
 
   private static final int STEPS = 60;
   private static final int GROUPS = 3;
-  private static final List<EntryKind> KINDS = LogStorageRig.BASIC_KINDS;
+  private static final List<EntryKind> KINDS = List.of(EntryKind.values());
 
   private final LogStorageRig rig;
   private final SplittableRandom random;

@@ -51,6 +51,7 @@ import io.quorate.model.NodeId;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.model.StateDigest;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -69,8 +70,8 @@ public final class SampleMessages {
 
   /**
    * Returns messages of every type, with the least and the greatest value of each field. There is
-   * no {@link InstallSnapshot}, because a transport sends its chunks instead. There is nothing that
-   * needs support for extensions; see {@link #withExtensions}.
+   * no {@link InstallSnapshot}, because a transport sends its chunks instead. The extensions are in
+   * {@link #withExtensions}.
    */
   public static List<Message> ofEveryType(NodeId from, NodeId to) {
     List<Message> samples = new ArrayList<>();
@@ -88,7 +89,7 @@ public final class SampleMessages {
     return samples;
   }
 
-  /** Returns the messages that only a transport with support for extensions must carry. */
+  /** Returns extension messages, and messages with extension entries. */
   public static List<Message> withExtensions(NodeId from, NodeId to) {
     long max = Message.MAX_COUNT;
     List<LogEntry> entries =
@@ -330,7 +331,7 @@ public final class SampleMessages {
 
   private static List<LogEntry> entriesOfEveryKind() {
     List<LogEntry> entries = new ArrayList<>();
-    for (EntryKind kind : LogStorageRig.BASIC_KINDS) {
+    for (EntryKind kind : EnumSet.complementOf(EnumSet.of(EntryKind.EXTENSION))) {
       Bytes payload = switch (kind) {
         case NO_OP -> Bytes.EMPTY;
         case CONFIGURATION -> fullConfiguration().toBytes();

@@ -89,7 +89,7 @@ public final class TransportContract {
     checks.add("knows the id of its server", rig -> rig.start(A));
     checks.add("delivers every type of message unchanged", MessageChecks::carriesEveryType);
     checks.add(
-        "delivers extensions to receivers that accept them, if it declares support",
+        "delivers extension messages and extension entries unchanged",
         MessageChecks::carriesExtensions);
     checks.add(
         "delivers the largest command that maxEntryBytes allows",

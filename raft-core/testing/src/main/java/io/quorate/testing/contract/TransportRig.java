@@ -24,8 +24,6 @@ import java.util.function.Supplier;
 final class TransportRig implements Closeable {
   static final NodeId A = NodeId.of("a");
   static final NodeId B = NodeId.of("b");
-
-  /** The server whose receiver does not accept extensions. */
   static final NodeId C = NodeId.of("c");
 
   static final ClusterNumber CLUSTER = new ClusterNumber(1, 2);
@@ -120,8 +118,7 @@ final class TransportRig implements Closeable {
     private Station(Transport transport, ClusterView view, BiConsumer<Station, Message> first) {
       this.transport = transport;
       this.view = view;
-      this.inbox = new Inbox(
-          transport.self(), !transport.self().equals(C), message -> first.accept(this, message));
+      this.inbox = new Inbox(transport.self(), message -> first.accept(this, message));
     }
 
     NodeId self() {

@@ -51,11 +51,6 @@ final class MisbehavingTransport implements Transport {
   }
 
   @Override
-  public boolean supportsExtensions() {
-    return transport.supportsExtensions();
-  }
-
-  @Override
   public void close() {
     transport.close();
     trigger.pass(UserCode.CLOSE_TRANSPORT);

@@ -144,7 +144,7 @@ final class CheckedServer {
     } else if (event instanceof ServerEvent.Read read) {
       observations.add(new Observation.ReadBegun(read.number()));
       draw = (long) read.number() << 8;
-      feed(new Input.Reads(List.of(read), true));
+      feed(new Input.Reads(List.of(read)));
       draw = 0;
     } else if (event instanceof ServerEvent.Change asked) {
       feed(new Input.Change(new Request(asked.change())));

@@ -149,8 +149,6 @@ final class ExpectationsFailTest {
         elect n1
         read n2 r1
         deliver n2->n1
-        deliver n1->*
-        deliver *->n1
         """;
     Scenarios.passes(read + "expect inflight n1->n2 type=ReadIndexResponse ok index=1");
     Scenarios.fails(read + "expect inflight n1->n2 type=ReadIndexResponse refused", "0 of");

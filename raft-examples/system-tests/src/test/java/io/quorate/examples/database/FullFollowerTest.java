@@ -162,11 +162,6 @@ class FullFollowerTest {
     }
 
     @Override
-    public boolean supportsExtensions() {
-      return transport.supportsExtensions();
-    }
-
-    @Override
     public void close() {
       transport.close();
     }

@@ -2,7 +2,6 @@
 package io.quorate.transport.netty.peer;
 
 import io.netty.channel.ChannelHandlerContext;
-import io.quorate.message.ExtensionMessage;
 import io.quorate.message.Message;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
@@ -81,9 +80,6 @@ public final class MessageReader extends FrameHandler {
   }
 
   private void onMessage(@Nullable Message message) {
-    if (message instanceof ExtensionMessage && !receiver.acceptsExtensions()) {
-      return;
-    }
     if (message != null && groups.hears(message.group())) {
       arrived.add(message);
     }

@@ -132,11 +132,6 @@ public final class RunningTransport {
     }
 
     @Override
-    public boolean acceptsExtensions() {
-      return receiver.acceptsExtensions();
-    }
-
-    @Override
     public boolean hasLog(GroupId group) {
       // A server that is being closed denies no group.
       return closed || receiver.hasLog(group);

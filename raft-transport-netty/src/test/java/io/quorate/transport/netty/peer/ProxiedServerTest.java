@@ -82,10 +82,6 @@ class ProxiedServerTest {
         receiver.receive(message);
       }
 
-      @Override
-      public boolean acceptsExtensions() {
-        return true;
-      }
     });
     return transport;
   }

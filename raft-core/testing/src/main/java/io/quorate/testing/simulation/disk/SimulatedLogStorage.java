@@ -64,11 +64,6 @@ final class SimulatedLogStorage implements LogStorage {
   }
 
   @Override
-  public boolean supportsExtensions() {
-    return true;
-  }
-
-  @Override
   public Bytes facts(GroupId group) throws IOException {
     synchronized (disk) {
       requireAlive();

@@ -81,7 +81,6 @@ final class CrowdedCluster {
     this.shape = shape;
     this.random = new SplittableRandom(seed);
     this.network = new SimulatedNetwork(time, seed, new SimulatedNetwork.Observer() {});
-    network.carryExtensions();
   }
 
   void start(RaftConfig config) {

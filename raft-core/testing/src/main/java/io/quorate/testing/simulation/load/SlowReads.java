@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.simulation.load;
 
+import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.model.LogEntry;
 import io.quorate.model.RecoveredLog;
@@ -8,6 +9,7 @@ import io.quorate.spi.LogStorage;
 import io.quorate.spi.LogWrite;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -42,6 +44,16 @@ record SlowReads(LogStorage log, Runnable delay) implements LogStorage {
   @Override
   public void write(List<LogWrite> batch) throws IOException {
     log.write(batch);
+  }
+
+  @Override
+  public Bytes facts(GroupId group) throws IOException {
+    return log.facts(group);
+  }
+
+  @Override
+  public void writeWithFacts(List<LogWrite> batch, Map<GroupId, Bytes> facts) throws IOException {
+    log.writeWithFacts(batch, facts);
   }
 
   @Override

@@ -4,7 +4,6 @@ package io.quorate.testing.simulation.network;
 import io.quorate.message.ExtensionMessage;
 import io.quorate.message.Message;
 import io.quorate.message.PatienceMessage;
-import io.quorate.message.ReadQuestion;
 import io.quorate.message.SnapshotChunk;
 import io.quorate.message.SnapshotChunkResponse;
 import io.quorate.message.StateCheck;
@@ -92,8 +91,6 @@ public final class SimulatedNetwork {
   private final Map<Link, Lane> lanes = new TreeMap<>();
   private final Set<Link> cut = new TreeSet<>();
   private @Nullable SimulatedNetwork overlapping;
-  private boolean carriesExtensions;
-  private boolean queuesExtensions;
   private double loss;
   private double duplicate;
   private double reorder;
@@ -120,17 +117,6 @@ public final class SimulatedNetwork {
     refusing.remove(self);
     latest.put(self, transport);
     return transport;
-  }
-
-  /** Lets the transports declare support for extension messages. Call it before any starts. */
-  public void carryExtensions() {
-    carriesExtensions = true;
-  }
-
-  /** Like {@link #carryExtensions}, but extensions wait and get lost like all other messages. */
-  public void queueExtensions() {
-    carriesExtensions = true;
-    queuesExtensions = true;
   }
 
   /** Disconnects a server until it gets another transport. */
@@ -303,10 +289,6 @@ public final class SimulatedNetwork {
   }
 
   private void send(Message message) {
-    if (message instanceof ExtensionMessage && !queuesExtensions && !ReadQuestion.isIn(message)) {
-      sendExtension(message);
-      return;
-    }
     sent.merge(message.group(), 1L, Long::sum);
     if (message instanceof SnapshotChunk chunk) {
       count(chunk);
@@ -327,17 +309,6 @@ public final class SimulatedNetwork {
     if (!lane.throttle.add(message)) {
       observer.disturbed("loss");
     }
-  }
-
-  /** Draws no latency, so that extensions do not change the timing of all other messages. */
-  private void sendExtension(Message message) {
-    Link link = new Link(message.from(), message.to());
-    time.at(time.now() + lane(link).extraLatency + MIN_LATENCY_NANOS, () -> {
-      SimulatedTransport source = latest.get(link.from);
-      if (source != null && !cut.contains(link)) {
-        source.reach(transports.get(link.to), message);
-      }
-    });
   }
 
   private void count(SnapshotChunk chunk) {
@@ -460,11 +431,6 @@ public final class SimulatedNetwork {
     @Override
     public NodeId self() {
       return self;
-    }
-
-    @Override
-    public boolean supportsExtensions() {
-      return carriesExtensions;
     }
 
     @Override

@@ -92,14 +92,6 @@ public enum RunFeature {
 
   // The runs of a user's workload have none of the following features; see isForUsers.
 
-  /** The network carries extension messages, as Netty does, and its faults also strike them. */
-  EXTENSIONS(8) {
-    @Override
-    boolean isDrawn(SplittableRandom random) {
-      return !super.isDrawn(random); // Only a user's own transport can lack them.
-    }
-  },
-
   /** A leader's heartbeats arrive, but commands wait, so that its followers challenge it. */
   SLOW_LEADER(4, SlowLeaderScripts::draw),
 
@@ -169,7 +161,7 @@ public enum RunFeature {
    * users nothing about their state machines, and would change the runs of their seeds.
    */
   public boolean isForUsers() {
-    return compareTo(EXTENSIONS) < 0;
+    return compareTo(SLOW_LEADER) < 0;
   }
 
   /** Returns whether this feature tests how the library bears load or strangers. */

@@ -21,7 +21,6 @@ import io.quorate.testing.simulation.oracle.ObservedServer;
 import io.quorate.testing.simulation.plan.Action;
 import io.quorate.testing.simulation.plan.ActionText;
 import io.quorate.testing.simulation.plan.Plan;
-import io.quorate.testing.simulation.plan.RunFeature;
 import io.quorate.testing.simulation.plan.Settings;
 import io.quorate.testing.simulation.plan.VersionScripts;
 import io.quorate.testing.simulation.run.Run;
@@ -84,13 +83,6 @@ public final class World<C, R, S extends StateMachine<C, R>> {
       groups.add(further.apply(new GroupId(i)));
     }
     network = new SimulatedNetwork(time, settings.seed(), networkObserver());
-    if (settings.has(RunFeature.EXTENSIONS)) {
-      network.queueExtensions();
-    } else if (directories != null
-        || Replicas.imitatesDatabases(settings)
-        || settings.has(RunFeature.IDEMPOTENCY_KEYS)) {
-      network.carryExtensions(); // Light snapshots and keys need the features of the members.
-    }
     servers = new SimulatedServers<>(run, network, all, groups);
     changes = new MembershipChanges<>(
         servers, group().clients().requests(), diskLossBudget(), run.violations());
@@ -254,9 +246,7 @@ public final class World<C, R, S extends StateMachine<C, R>> {
 
   /** Takes a line that a server has logged. */
   public void logged(String line) {
-    if (!line.contains(" reports no-extensions: ")) { // The simulation has chosen that network.
-      run.trace().logged(time.now(), line);
-    }
+    run.trace().logged(time.now(), line);
   }
 
   /** Describes the status of each server in a line, and adds the last lines that servers logged. */

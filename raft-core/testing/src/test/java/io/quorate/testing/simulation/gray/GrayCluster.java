@@ -45,9 +45,6 @@ final class GrayCluster implements AutoCloseable {
     groups = shape.groups();
     random = new SplittableRandom(~seed);
     network = new SimulatedNetwork(time, seed, observer);
-    if (setup.keys() != GrayServer.Keys.STAY_OFF) {
-      network.queueExtensions();
-    }
   }
 
   /** Starts all servers with empty logs. */

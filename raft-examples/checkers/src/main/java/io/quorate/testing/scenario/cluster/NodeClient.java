@@ -26,9 +26,9 @@ public final class NodeClient {
   }
 
   /** Requests a linearizable read. */
-  public @Nullable String read(Node node, TrackedRead read, boolean namesDisk) {
+  public @Nullable String read(Node node, TrackedRead read) {
     node.requests().add(read);
-    return request(node, new Input.Reads(List.of(read), namesDisk));
+    return request(node, new Input.Reads(List.of(read)));
   }
 
   /** Requests a membership change. */

@@ -25,7 +25,6 @@ final class RequestCommands {
   private static final LineOption<Long> LOWEST = LineOption.of("lowest", ValueKinds.NUMBER);
   private static final LineOption<NodeRef> FROM = LineOption.of("from", ValueKinds.NODE);
   private static final LineOption<Boolean> LEASE = LineOption.flag("lease");
-  private static final LineOption<Boolean> DISK = LineOption.flag("disk");
 
   private RequestCommands() {}
 
@@ -101,12 +100,12 @@ final class RequestCommands {
   private static ScenarioCommand read(Words words) throws SyntaxException {
     NodeRef name = words.take(ValueKinds.NODE);
     String label = words.take(ValueKinds.LABEL);
-    GivenOptions options = words.options(LEASE, DISK);
+    GivenOptions options = words.options(LEASE);
     return stage -> {
       Node node = stage.node(name);
       TrackedRead read = new TrackedRead(options.has(LEASE));
       stage.cluster().reads().put(label, read);
-      stage.refused(stage.client().read(node, read, options.has(DISK)));
+      stage.refused(stage.client().read(node, read));
     };
   }
 }

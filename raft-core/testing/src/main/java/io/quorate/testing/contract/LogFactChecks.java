@@ -10,9 +10,7 @@ import static io.quorate.testing.contract.LogStorageRig.state;
 import static io.quorate.testing.contract.LogStorageRig.truncate;
 
 import io.quorate.model.Bytes;
-import io.quorate.model.EntryKind;
 import io.quorate.model.GroupId;
-import io.quorate.model.LogEntry;
 import io.quorate.spi.LogOutline;
 import io.quorate.spi.LogStorage;
 import io.quorate.spi.LogWrite;
@@ -20,29 +18,14 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
-/** Checks of {@link LogStorageContract} for a storage that declares support for extensions. */
-final class LogExtensionChecks {
+/** Checks of {@link LogStorageContract} for the facts of a group. */
+final class LogFactChecks {
   private static final GroupId OTHER = new GroupId(8);
   private static final Bytes FIRST = Bytes.utf8("the first facts");
   private static final Bytes SECOND =
       Bytes.wrap(new byte[LogOutline.MAX_FACTS_BYTES + 2], 1, LogOutline.MAX_FACTS_BYTES);
 
-  private LogExtensionChecks() {}
-
-  /** Returns a check that passes for a storage without support. */
-  static CheckList.Body<LogStorageRig> ifSupported(CheckList.Body<LogStorageRig> check) {
-    return rig -> {
-      if (rig.storage().supportsExtensions()) {
-        check.run(rig);
-      }
-    };
-  }
-
-  static void storesEntries(LogStorageRig rig) throws Exception {
-    rig.append(G, new LogEntry(1, 1, EntryKind.EXTENSION, FIRST), entry(2, 1));
-    rig.append(G, new LogEntry(3, 2, EntryKind.EXTENSION, Bytes.EMPTY));
-    rig.verify();
-  }
+  private LogFactChecks() {}
 
   static void keepsFacts(LogStorageRig rig) throws Exception {
     verify(rig, Bytes.EMPTY, Bytes.EMPTY);

@@ -1,0 +1,147 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.feature;
+
+import static io.quorate.runtime.SteppedNode.A;
+import static io.quorate.runtime.SteppedNode.B;
+import static io.quorate.runtime.SteppedNode.C;
+import static io.quorate.runtime.feature.MemberPings.INTERVAL_NANOS;
+import static io.quorate.runtime.feature.PingedMember.ROUNDS_WITHOUT_PING;
+import static io.quorate.runtime.feature.PingedMember.VALID_NANOS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.Codec;
+import io.quorate.RaftNode;
+import io.quorate.StateMachine;
+import io.quorate.memory.MemoryLogStorage;
+import io.quorate.message.ExtensionMessage;
+import io.quorate.model.Bytes;
+import io.quorate.model.EntryId;
+import io.quorate.model.EntryKind;
+import io.quorate.model.Finding;
+import io.quorate.model.LogEntry;
+import io.quorate.runtime.FakeTransport;
+import io.quorate.runtime.SteppedNode;
+import io.quorate.spi.LogStorage;
+import io.quorate.wire.ExtensionKinds;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A node beside a member, a transport or a log with which it cannot work. */
+@NullMarked
+class IncompatibleMemberTest {
+  private static final long WITHOUT_LOG = Ping.REQUIRED & ~Ping.OF_THE_LOG;
+
+  private final SteppedNode node = new SteppedNode(A, B, C);
+
+  @ParameterizedTest
+  @CsvSource({"0x11C6D, no-extensions is gone", "0x7F, to preview 9 first"})
+  @DisplayName("a member that lacks a feature gets only pings, and the finding names the step")
+  void refused(long features, String step) {
+    ping(features);
+    assertThat(findings()).singleElement().satisfies(finding -> {
+      assertThat(finding.server()).isEqualTo(B);
+      assertThat(finding.advice()).contains(step);
+    });
+
+    append();
+    assertThat(node.node.status().lastIndex()).isZero();
+    node.transport.takeSent();
+    for (int i = 0; i < 5; i++) {
+      ping(features);
+      node.workers.pass(INTERVAL_NANOS);
+    }
+    assertThat(node.transport.takeSent())
+        .anyMatch(sent -> sent.to().equals(C) && !(sent instanceof ExtensionMessage))
+        .filteredOn(sent -> sent.to().equals(B))
+        .isNotEmpty()
+        .allMatch(ExtensionMessage.class::isInstance);
+  }
+
+  @Test
+  @DisplayName("the refusal ends as soon as the member has the features of preview 9")
+  void upgraded() {
+    ping(WITHOUT_LOG);
+    ping(Ping.REQUIRED);
+    append();
+    assertThat(node.takeAcknowledged()).isNotEmpty();
+    assertThat(findings()).isEmpty();
+  }
+
+  @Test
+  @DisplayName("a member that is silent is not refused, whatever it has said before")
+  void silent() {
+    ping(WITHOUT_LOG);
+    node.workers.pass(VALID_NANOS + INTERVAL_NANOS);
+    assertThat(findings()).isEmpty();
+    node.workers.pass(2 * ROUNDS_WITHOUT_PING * INTERVAL_NANOS);
+    assertThat(findings()).isEmpty();
+  }
+
+  @Test
+  @DisplayName("a transport that drops the pings is reported, but its member is not refused")
+  void droppedPings() {
+    followWithoutPings();
+    assertThat(findings())
+        .singleElement()
+        .satisfies(finding -> assertThat(finding.problem()).contains("no ExtensionMessage"));
+    assertThat(node.node.status().lastIndex()).isOne();
+    ping(Ping.OWN);
+    assertThat(findings()).isEmpty();
+  }
+
+  @Test
+  @DisplayName("a link that holds back the later pings is no incompatible transport")
+  void congestedLink() {
+    ping(Ping.OWN);
+    followWithoutPings();
+    assertThat(findings()).isEmpty();
+  }
+
+  @Test
+  @DisplayName("no node starts on a log that does not keep facts")
+  void logWithoutFacts() {
+    LogStorage log = MemoryLogStorage.create();
+    InvocationHandler withDefaults = (proxy, method, arguments) -> method.isDefault()
+        ? InvocationHandler.invokeDefault(proxy, method, arguments)
+        : method.invoke(log, arguments);
+    StateMachine<Long, Long> echo = entry -> entry.command();
+    var builder = RaftNode.builder(echo, Codec.int64())
+        .transport(new FakeTransport(A))
+        .storage((LogStorage) Proxy.newProxyInstance(
+            getClass().getClassLoader(), new Class<?>[] {LogStorage.class}, withDefaults))
+        .bootstrap(List.of(A));
+    assertThatThrownBy(builder::start)
+        .hasMessageContainingAll("must override facts and writeWithFacts", "no-extensions");
+  }
+
+  private void followWithoutPings() {
+    for (int i = 0; i <= 2 * ROUNDS_WITHOUT_PING; i++) {
+      append();
+      node.workers.pass(INTERVAL_NANOS * 2 / 3);
+    }
+  }
+
+  private void append() {
+    node.append(B, 1, EntryId.NONE, 0, new LogEntry(1, 1, EntryKind.NO_OP, Bytes.EMPTY));
+    node.workers.runAll();
+  }
+
+  private void ping(long features) {
+    node.workers.runAll();
+    node.transport.deliver(new Ping(0, features).toMessage(B, A, ExtensionKinds.PING));
+    node.workers.runAll();
+  }
+
+  private List<Finding> findings() {
+    return node.node.health().findings().stream()
+        .filter(finding -> finding.kind().equals("incompatible"))
+        .toList();
+  }
+}
