@@ -21,7 +21,7 @@ public enum FailureReason {
   TOO_LARGE,
   /** The server has room for small commands, but not for this one. */
   NO_ROOM_FOR_SIZE,
-  /** The command has an idempotency key, and the keys are not on yet. */
+  /** The command has an idempotency key, and no leader has set the limits of the keys. */
   KEYS_OFF,
   /** The group has no room for a further idempotency key. */
   KEYS_FULL,

@@ -109,10 +109,7 @@ public interface RaftNode<C, R> extends AutoCloseable {
    *
    * <p>While a command is retried, the later commands of this node wait for it as their timeouts
    * run, also those of other threads. A command with an idempotency key keeps its place, but a
-   * repeat only returns the result of the first command. While the keys are not switched on, it
-   * holds back the later commands. Those without a key wait for at most about three seconds or half
-   * of their timeout, and then pass it. They also pass a command with a longer timeout that another
-   * thread has proposed behind a key of its own.
+   * repeat only returns the result of the first command.
    *
    * @return completes when a majority has stored the command and this server has applied it. So a
    *     later {@linkplain ReadConsistency#LOCAL local read} on this server sees the command. The
@@ -705,8 +702,8 @@ public interface RaftNode<C, R> extends AutoCloseable {
 
     /**
      * Switches on the idempotency keys of {@link RaftNode#proposeOnce}. Call this method on all
-     * servers. The limits of the leader count, as soon as all members support keys. From then on,
-     * no server can go back to a release without them.
+     * servers. The limits of the leader count. Until a server with this setting has led, commands
+     * with keys fail with an {@link UnavailableException}.
      *
      * <p>A server keeps a result only if it has at most 64 KiB, and if all results together stay
      * below 256 bytes times {@code maxKeys}. With a state on disk, a restart loses the results

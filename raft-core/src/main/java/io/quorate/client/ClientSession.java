@@ -76,7 +76,7 @@ public final class ClientSession<C extends ClientSession.Call> {
 
   private final CommandChain<C> chain = new CommandChain<>();
   private final LoadShedding shedding = new LoadShedding();
-  private final BlockedSenders<C> blocked = new BlockedSenders<>(chain, shedding);
+  private final BlockedSenders<C> blocked = new BlockedSenders<>(chain);
   private final Consumer<C> sendHeld = this::sendHeld;
 
   private @Nullable Open session;
@@ -98,7 +98,6 @@ public final class ClientSession<C extends ClientSession.Call> {
     call.command().ticket = ++tickets;
     call.command().arrival = tickets;
     call.command().madeAt = owner.now();
-    shedding.onAdded(call);
     if (call.command().isUrgent) {
       urgent.add(call);
     } else if (!blocked.keeps(call)) {
@@ -140,7 +139,7 @@ public final class ClientSession<C extends ClientSession.Call> {
     }
   }
 
-  /** Lets others pass a command with an obstacle. If they cannot, retries it in its place. */
+  /** Lets others pass a command that lacks room. If they cannot, retries it in its place. */
   private void moveRestingCommand() {
     C oldest = chain.oldest();
     if (oldest == null || !oldest.command().isResting) {
@@ -148,10 +147,8 @@ public final class ClientSession<C extends ClientSession.Call> {
     }
     List<C> left = blocked.block(oldest);
     for (C call : left) {
-      if (!call.command().retries.isUnknown()) {
-        endNumber(call);
-        call.command().numbered = null;
-      }
+      endNumber(call);
+      call.command().numbered = null;
     }
     if (!left.isEmpty()) {
       waiting.removeIf(call -> call.command().link == null);
@@ -164,12 +161,8 @@ public final class ClientSession<C extends ClientSession.Call> {
   }
 
   private void unblock(C call) {
-    if (call.command().numbered == null) {
-      call.command().ticket = ++tickets;
-      enqueue(call);
-    } else {
-      sendHeld(call);
-    }
+    call.command().ticket = ++tickets;
+    enqueue(call);
   }
 
   private void sendHeld(C call) {
@@ -192,9 +185,6 @@ public final class ClientSession<C extends ClientSession.Call> {
       C call = next.element();
       if (isTooLate(call)) {
         owner.shed(next.remove());
-        continue;
-      } else if (chain.travelsAlone(call) && shedding.isTooLateAlone(call, owner.now())) {
-        owner.giveUp(next.remove());
         continue;
       }
       SessionCommand numbered = session.numbers.begin(call.command().bytes);
@@ -260,25 +250,10 @@ public final class ClientSession<C extends ClientSession.Call> {
   public void onResult(C call) {
     shedding.onResult(call.command(), owner.now());
     chain.onResult();
-    onReachedLog(call);
-  }
-
-  /** Notes that this answer ends a command without a result. {@link #end} must follow. */
-  public void onFailure(C call, ClientResponse response) {
-    if (response.outcome() == Outcome.FAILED) {
-      onReachedLog(call);
-    }
-  }
-
-  private void onReachedLog(C call) {
-    if (call.command().hasKey()) {
-      blocked.onKeysOn();
-    }
   }
 
   /** Notes that a command is applied, so that later ones need not wait for its lost result. */
   public void onApplied(C call) {
-    onReachedLog(call);
     leave(call);
     sendWaiting();
   }
@@ -293,7 +268,7 @@ public final class ClientSession<C extends ClientSession.Call> {
     boolean isEarly = response != null && PredecessorField.isMissing(response);
     RetriedCommand command = call.command();
     shedding.onReturned(command);
-    FailureReason obstacle = response == null || isEarly ? null : obstacleIn(response, command);
+    boolean lacksRoom = response != null && !isEarly && isForSize(response, command);
     if (response != null
         && !isEarly
         && response.outcome() == Outcome.OVERLOADED
@@ -302,18 +277,11 @@ public final class ClientSession<C extends ClientSession.Call> {
       shedding.trustLast();
     }
     boolean isHeld = chain.onFailed(call);
-    if (obstacle != null) {
+    if (lacksRoom) {
       chain.unhold(call);
-      command.rest(obstacle, owner.now());
+      command.rest(owner.now());
     }
-    boolean lacksKeys =
-        response != null && command.hasKey() && ReasonField.in(response) == FailureReason.KEYS_OFF;
-    if (lacksKeys) {
-      blocked.onKeysOff(command, owner.now());
-      shedding.onKeysOff(command, owner.now());
-    }
-    command.lackedKeys = lacksKeys;
-    if (isHeld || obstacle != null) {
+    if (isHeld || lacksRoom) {
       sendWaiting();
       return false;
     }
@@ -324,16 +292,12 @@ public final class ClientSession<C extends ClientSession.Call> {
     return !isEarly;
   }
 
-  /** Returns the reason for a refusal if it concerns only this command of the chain, or null. */
-  private static @Nullable FailureReason obstacleIn(
-      ClientResponse response, RetriedCommand command) {
-    if (command.link == null) {
-      return null;
-    }
-    FailureReason reason = ReasonField.in(response);
+  /** Returns whether a command is refused for its own size, which concerns no other command. */
+  private static boolean isForSize(ClientResponse response, RetriedCommand command) {
     // The earlier commands of this client may have taken the room.
-    boolean isSize = reason == FailureReason.NO_ROOM_FOR_SIZE && command.link.distance() == 0;
-    return isSize || reason == FailureReason.KEYS_OFF ? reason : null;
+    return command.link != null
+        && command.link.distance() == 0
+        && ReasonField.in(response) == FailureReason.NO_ROOM_FOR_SIZE;
   }
 
   /**
@@ -357,9 +321,6 @@ public final class ClientSession<C extends ClientSession.Call> {
 
   /** Notes that the cluster has opened a session with this answer. */
   public void onOpened(ClientResponse response, long mark) {
-    if (IdempotencyKeyField.areKeysOn(response)) {
-      blocked.onKeysOn();
-    }
     onOpened(new SessionId(response.index(), mark));
   }
 

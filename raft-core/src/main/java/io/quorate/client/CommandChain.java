@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.client;
 
-import io.quorate.FailureReason;
 import io.quorate.session.SessionCommand;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -17,10 +16,6 @@ import org.jspecify.annotations.Nullable;
  * <p>An overloaded server gets as many commands as it had taken. After four such windows, it gets
  * one more with each result. So few commands travel twice.
  *
- * <p>Until the idempotency keys are known to be on, no command gets a number behind one that has a
- * key. If its attempt were lost, later commands could not pass while the keys stay off, because
- * their numbers would clear the way for that attempt.
- *
  * <p>So one caller can delay another in these cases:
  *
  * <ul>
@@ -28,15 +23,6 @@ import org.jspecify.annotations.Nullable;
  *       earlier commands.
  *   <li>A command that waits for room can delay all threads if an attempt of that command, or of a
  *       later command of the same thread, got no answer.
- *   <li>If the session was opened before the keys were on, later commands wait for the outcome of
- *       the first command with a key, so their latency can double once. With
- *       {@code retries(false)}, each command with a key costs them a round trip while the keys are
- *       off.
- *   <li>If such a client's queued commands with keys time out in flight, the next ones can fail
- *       unsent, up to a second before their timeout.
- *   <li>If an attempt of a command that waits for the keys got no answer, at most 255 later
- *       commands overtake that command, and the rest wait. All later commands can have to wait if
- *       the keys are off although the client has seen them on, as after a restore.
  *   <li>{@link LoadShedding} holds back a queued command that would time out behind the client's
  *       own backlog, and the later commands with it. With a distant server or a slow disk, the
  *       backlog may be that of other callers. The later commands then lose time, at most until that
@@ -82,8 +68,6 @@ final class CommandChain<C extends ClientSession.Call> {
   private @Nullable Link<C> oldest;
   private @Nullable Link<C> newest;
   private int held;
-
-  private boolean areKeysOn;
 
   /** Rises when an attempt fails, because the attempts behind it will fail too. */
   private long generation = 1;
@@ -133,27 +117,6 @@ final class CommandChain<C extends ClientSession.Call> {
     call.command().link = null;
   }
 
-  /** Returns whether the later commands wait for the answer to this one, because of its key. */
-  boolean travelsAlone(C call) {
-    return !areKeysOn && call.command().hasKey();
-  }
-
-  /** Ends the pauses of the commands that lacked the keys, so that they go again together. */
-  void onKeysOn() {
-    for (Link<C> link = areKeysOn ? null : oldest; link != null; link = link.next) {
-      RetriedCommand command = link.call.command();
-      if (command.isResting && command.lackedKeys) {
-        command.isResting = false;
-        setHeld(link, true);
-      }
-    }
-    areKeysOn = true;
-  }
-
-  void onKeysOff() {
-    areKeysOn = false;
-  }
-
   /** Widens the window, unless the server has lately shown its limit. */
   void onResult() {
     if (steadyResults > 0) {
@@ -163,17 +126,10 @@ final class CommandChain<C extends ClientSession.Call> {
     }
   }
 
-  /**
-   * Returns whether all earlier commands have their numbers in the present session, and none holds
-   * this one back for its key.
-   */
+  /** Returns whether all earlier commands have their numbers in the present session. */
   boolean mayNumber(C call) {
     Link<C> link = linkOf(call);
-    return link == null
-        || link.previous == null
-        || (link.previous.isInSession
-            && !travelsAlone(link.previous.call)
-            && (oldest == null || !travelsAlone(oldest.call)));
+    return link == null || link.previous == null || link.previous.isInSession;
   }
 
   void onNumbered(C call, SessionCommand numbered) {
@@ -237,7 +193,7 @@ final class CommandChain<C extends ClientSession.Call> {
         || !link.isInSession
         || (previous.generation == generation
             // The earlier commands would take the room that this one has lacked.
-            && link.call.command().obstacle != FailureReason.NO_ROOM_FOR_SIZE
+            && !link.call.command().lacksRoom
             && previous.call.command().retries.isUnderWay()
             && ahead(link) < window);
   }

@@ -73,22 +73,8 @@ final class LoadShedding {
   /** Latency of the last result that had only few commands of this client ahead. */
   private long unqueuedNanos;
 
-  /** Time that a queued command must have left if it travels alone. */
-  private long loneNanos;
-
-  /** Deadline of the newest command with a key. */
-  private long keyedDeadline;
-
-  static long timeoutOf(ClientSession.Call call) {
+  private static long timeoutOf(ClientSession.Call call) {
     return call.deadline() - call.command().madeAt;
-  }
-
-  void onAdded(ClientSession.Call call) {
-    keyedDeadline = call.command().hasKey() ? call.deadline() : keyedDeadline;
-  }
-
-  void onKeysOff(RetriedCommand command, long now) {
-    loneNanos = Math.min(loneNanos, 2 * (now - command.sentAt));
   }
 
   void onSent(RetriedCommand command, long now) {
@@ -116,7 +102,6 @@ final class LoadShedding {
     last.place = command.place;
     unqueuedNanos = command.place <= FEW ? last.nanos : unqueuedNanos;
     resultAt = now;
-    loneNanos = command.hasKey() ? 0 : loneNanos;
     if (!command.isUrgent
         && command.madeAt - missedAt > 0
         && command.sentAt - command.madeAt < missedTimeout / QUEUED_PART
@@ -127,7 +112,7 @@ final class LoadShedding {
   }
 
   /** Returns the time that the faster of the last two results took, or 0 before the second. */
-  long latency() {
+  private long latency() {
     return Math.min(last.nanos, before.nanos);
   }
 
@@ -143,20 +128,7 @@ final class LoadShedding {
     long timeout = timeoutOf(call);
     if (command.attempt == 0 || hasQueued(call, command.sentAt)) {
       onMissed(timeout, now);
-      if (command.hasKey() && command.place > 0) {
-        loneNanos = Math.min(SLOW_NANOS, Math.max(loneNanos, 2 * (now - command.sentAt)));
-      }
     }
-  }
-
-  /**
-   * Returns whether a command is too old to find out whether the keys are on, unlike a later one.
-   * In a queue, each one would get its turn too late for an answer, and the client would never
-   * learn it.
-   */
-  boolean isTooLateAlone(ClientSession.Call call, long now) {
-    long needed = Math.min(loneNanos, timeoutOf(call) / 2);
-    return call.deadline() - now < needed && keyedDeadline - now >= needed;
   }
 
   private void onMissed(long timeout, long now) {
@@ -167,7 +139,7 @@ final class LoadShedding {
   }
 
   /** Equal timeouts differ by the time that their commands need to reach the session. */
-  static boolean isAtMost(long timeout, long other) {
+  private static boolean isAtMost(long timeout, long other) {
     return timeout - other <= other / 16;
   }
 

@@ -4,10 +4,10 @@ package io.quorate.client;
 import static java.util.Objects.requireNonNull;
 
 import io.quorate.CommandFailedException;
-import io.quorate.FailureReason;
 import io.quorate.OutcomeUnknownException;
 import io.quorate.OverloadedException;
 import io.quorate.RaftException;
+import io.quorate.UnavailableException;
 import io.quorate.model.Bytes;
 import io.quorate.session.KeyedCommand;
 import io.quorate.session.SessionCommand;
@@ -53,15 +53,11 @@ public final class RetriedCommand {
   /** Time at which the session got the command. */
   long madeAt;
 
-  /** The last reason of the command's own for which a server has refused it, or null. */
-  @Nullable
-  FailureReason obstacle;
+  /** A server has had no room for the size of the command. */
+  boolean lacksRoom;
 
   /** End of the pause after that refusal. */
   long retryAt;
-
-  /** The keys were off at the end of the last attempt, or at the end of the command. */
-  boolean lackedKeys;
 
   /** The command spends that pause in the chain. */
   boolean isResting;
@@ -106,11 +102,11 @@ public final class RetriedCommand {
     return Math.max(MAX_PAUSE_MILLIS, size() / BYTES_PER_MILLI);
   }
 
-  /** Begins the pause after a refusal for a reason of the command's own. */
-  void rest(FailureReason reason, long now) {
+  /** Begins the pause after a refusal for the size of the command. */
+  void rest(long now) {
     int doublings = Math.min(pauses++, 5);
-    int millis = (reason == FailureReason.KEYS_OFF ? 10 : 100) << doublings;
-    obstacle = reason;
+    int millis = 100 << doublings;
+    lacksRoom = true;
     retryAt = now + TimeUnit.MILLISECONDS.toNanos(Math.min(millis, maxPauseMillis()));
     isResting = true;
   }
@@ -123,17 +119,8 @@ public final class RetriedCommand {
   /** Returns the fields of the next attempt. */
   public Fields fields() {
     int distance = link == null ? 0 : link.distance();
-    Fields fields = hasKey() ? IdempotencyKeyField.FIELDS : Fields.NONE;
+    Fields fields = hasKey ? IdempotencyKeyField.FIELDS : Fields.NONE;
     return distance == 0 ? fields : PredecessorField.addTo(fields, distance);
-  }
-
-  /** Returns whether an ended command has a key, and the keys were still off. */
-  public boolean lackedKeys() {
-    return lackedKeys;
-  }
-
-  boolean hasKey() {
-    return hasKey;
   }
 
   /** Returns the request for the next attempt. */
@@ -153,9 +140,11 @@ public final class RetriedCommand {
             : RaftException.withReason(
                 ReasonField.in(response), CommandFailedException.ofRefusal(reason, null));
       default ->
-        ReasonField.in(response) == FailureReason.KEYS_FULL
-            ? noRoom(ReasonField.millisIn(response))
-            : new CommandFailedException(reason, null);
+        switch (ReasonField.in(response)) {
+          case KEYS_FULL -> noRoom(ReasonField.millisIn(response));
+          case KEYS_OFF -> new UnavailableException(reason);
+          default -> new CommandFailedException(reason, null);
+        };
     };
   }
 

@@ -47,9 +47,9 @@ final class NodeLoop<C, R> implements Workers.Handler<LoopTask> {
     workers = parts.node.workers();
     driver = new CoreDriver(core, observer);
     drain = new CommandDrain(parts.proposals.open());
-    taskHandler = new TaskHandler<>(parts, driver, drain);
-    effects = new EffectHandler<>(parts);
     automaticEntries = new AutomaticEntries(core, parts.apply);
+    taskHandler = new TaskHandler<>(parts, driver, drain, automaticEntries);
+    effects = new EffectHandler<>(parts);
     configurations = new CommittedConfigurations(core, parts.observer);
     progress = new ApplyProgress(core, parts.node, parts.apply);
   }

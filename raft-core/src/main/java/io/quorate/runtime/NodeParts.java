@@ -158,14 +158,21 @@ final class NodeParts<C, R> {
         server.pings,
         meters.commands(),
         digests);
-    catchUp = new CatchUpRead(node, leaderMonitor, () -> apply.onCaughtUp());
+    catchUp = new CatchUpRead(node, leaderMonitor, apply::onCaughtUp);
     TimeoutCounter timeouts = new TimeoutCounter(NodeParts::needsQuorum, server.health.timeouts());
     requests = new RequestTracker(callbacks, workers, timeouts);
     coalescing = new CoalescingPolicy(
         node, core, options, server.busyGroups, requests, memory, apply.linger(), apply::wake);
     gate = new RequestGate(server.self(), core, urgent, requests);
     refused = new RefusedRequests(handle, workers, callbacks);
-    proposals = ProposalRouter.of(node, callbacks, refused, memory.unwritten, urgent, random);
+    proposals = ProposalRouter.of(
+        node,
+        callbacks,
+        refused,
+        memory.unwritten,
+        urgent,
+        leader -> !apply.hasKeyLimits() && server.pings.mayBePreview9(leader),
+        random);
     reads = new ReadRouter(node, refused, start.lastApplied(), isWitness);
     List<AnswerWait> answers = new ArrayList<>(proposals.forwarding().answers());
     answers.add(reads.answers());
@@ -203,8 +210,7 @@ final class NodeParts<C, R> {
 
   /** Returns whether a request is a command or a linearizable read that only the group delays. */
   private static boolean needsQuorum(PendingRequest<?> request) {
-    return request instanceof PendingProposal<?, ?> command
-        ? !command.lacksKeys()
-        : request instanceof PendingRead<?> read && read.promisesNewest();
+    return request instanceof PendingProposal
+        || (request instanceof PendingRead<?> read && read.promisesNewest());
   }
 }

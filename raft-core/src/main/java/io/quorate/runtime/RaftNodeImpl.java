@@ -28,7 +28,6 @@ import io.quorate.runtime.admin.PendingReconfiguration;
 import io.quorate.runtime.admin.PendingTransfer;
 import io.quorate.runtime.admission.Admission;
 import io.quorate.runtime.admission.BackupAdmission;
-import io.quorate.runtime.admission.KeyAdmission;
 import io.quorate.runtime.admission.WatchAdmission;
 import io.quorate.runtime.apply.Application;
 import io.quorate.runtime.backpressure.ByteBudget;
@@ -57,7 +56,6 @@ final class RaftNodeImpl<C, R> implements RaftNode<C, R>, WatchCapacity {
   private final Workers workers;
   private final Admission<C, R> admission;
   private final WatchAdmission watches;
-  private final KeyAdmission<C, R> keys;
   private final BackupAdmission backups;
   private final ServedNode<C, R> served;
 
@@ -72,14 +70,12 @@ final class RaftNodeImpl<C, R> implements RaftNode<C, R>, WatchCapacity {
         application, parts.memory.requestsOfClients, parts.memory.urgentRequestsOfClients);
     backups = new BackupAdmission(parts.node, ofClients, parts.snapshots.backups());
     watches = new WatchAdmission(parts.node, admission, parts.apply.watches());
-    keys = new KeyAdmission<>(parts.node, application, admission, parts.apply::hasKeys);
     served = new ServedNode<>(
         this,
         runtime.coreHandle(),
         ofClients,
         backups,
         new WatchAdmission(parts.node, ofClients, parts.apply.watches()),
-        keys,
         parts.apply::stateIndex,
         application.clients());
   }
@@ -129,7 +125,7 @@ final class RaftNodeImpl<C, R> implements RaftNode<C, R>, WatchCapacity {
 
   @Override
   public CompletableFuture<Applied<R>> proposeOnce(String key, C command, Duration timeout) {
-    return keys.propose(key, command, timeout);
+    return admission.proposeOnce(key, command, timeout);
   }
 
   @Override

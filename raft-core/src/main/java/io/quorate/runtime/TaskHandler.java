@@ -21,6 +21,7 @@ import io.quorate.runtime.apply.RejectedProposal;
 import io.quorate.runtime.context.DeferredInputs;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.multigroup.ElectionPermit;
+import io.quorate.runtime.proposal.AutomaticEntries;
 import io.quorate.runtime.proposal.PendingProposal;
 import io.quorate.runtime.read.ChangeFeedReader;
 import io.quorate.runtime.read.PendingFeedRead;
@@ -39,8 +40,14 @@ final class TaskHandler<C, R> {
   private final NodeParts<C, R> parts;
   private final CoreDriver driver;
   private final CommandDrain drain;
+  private final AutomaticEntries automaticEntries;
 
-  TaskHandler(NodeParts<C, R> parts, CoreDriver driver, CommandDrain drain) {
+  TaskHandler(
+      NodeParts<C, R> parts,
+      CoreDriver driver,
+      CommandDrain drain,
+      AutomaticEntries automaticEntries) {
+    this.automaticEntries = automaticEntries;
     this.parts = parts;
     this.driver = driver;
     this.drain = drain;
@@ -73,6 +80,9 @@ final class TaskHandler<C, R> {
       begin(due, reads, now);
     }
     parts.proposals.order().release(parts.core, now, held -> mayBegin(held, now), toPropose);
+    if (!toPropose.isEmpty()) {
+      automaticEntries.beforeCommands(input -> driver.step(now, input));
+    }
     // No other input may come between this check and the proposals. Otherwise the core could lose
     // its leadership there, and the next leader would get a fenced command.
     toPropose.removeIf(this::isFencedOff);
@@ -184,9 +194,7 @@ final class TaskHandler<C, R> {
       return;
     }
     if (task instanceof PendingProposal<?, ?> proposal) {
-      if (!proposal.lacksKeys()) {
-        parts.service.onCommand(proposal);
-      }
+      parts.service.onCommand(proposal);
       parts.proposals.order().add(proposal);
     } else if (task instanceof PendingRead<?> read) {
       parts.service.onRead(read);

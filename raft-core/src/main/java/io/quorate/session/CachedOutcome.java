@@ -2,7 +2,7 @@
 package io.quorate.session;
 
 import io.quorate.model.Bytes;
-import io.quorate.text.LegacyPhrases;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,9 +39,13 @@ public final class CachedOutcome {
     return mark(outcome) == FAILURE;
   }
 
-  /** Returns whether there was no room for the command's key. Snapshots store only this text. */
-  public static boolean isLackOfRoom(Bytes outcome) {
-    return isFailure(outcome) && failureIn(outcome).equals(LegacyPhrases.KEYS_FULL);
+  /** Returns why the key of a command was refused, or null if it has another outcome. */
+  public static SessionDecision.@Nullable KeyRefused keyRefusalIn(Bytes outcome) {
+    String failure = isFailure(outcome) ? failureIn(outcome) : null;
+    return Stream.of(SessionDecision.KeyRefused.values())
+        .filter(refused -> refused.reason().equals(failure))
+        .findFirst()
+        .orElse(null);
   }
 
   /** Returns the encoded result of a command that has not failed, or null if the result is null. */

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The limits of the idempotency keys of a group. An extension entry contains them, because all
- * servers must forget a key at the same entry. The first such entry switches the keys on for good.
+ * servers must forget a key at the same entry. A command with a key is refused before the first
+ * such entry.
  *
  * <pre>
  *   kind of the extension: 1 (4)  time in milliseconds (8)  number of keys (4)

@@ -33,11 +33,19 @@ public sealed interface SessionDecision {
   enum KeyRefused implements SessionDecision {
     /** The key belongs to another command. */
     REUSED,
-    NO_ROOM;
+    NO_ROOM,
+    /** No leader has appended the {@link KeyLimits} before the command. */
+    NO_LIMITS;
 
     /** Returns the text that sessions store, and that clients get. */
     public String reason() {
-      return this == REUSED ? LegacyPhrases.KEY_REUSED : LegacyPhrases.KEYS_FULL;
+      return switch (this) {
+        case REUSED -> LegacyPhrases.KEY_REUSED;
+        case NO_ROOM -> LegacyPhrases.KEYS_FULL;
+        case NO_LIMITS ->
+          "the leader takes no idempotency keys: call RaftNode.Builder.keys on all servers. A leader"
+              + " of preview 9 also needs all members to run";
+      };
     }
   }
 

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 public final class SessionTable {
   private static final byte FORMAT = 3;
 
-  /** The same format with a {@link KeyTable} at its end, once the keys are switched on. */
+  /** The same format with a {@link KeyTable} at its end, once an entry has set its limits. */
   private static final byte FORMAT_WITH_KEYS = 4;
 
   private static final SessionDecision APPLY = new SessionDecision.Apply();
@@ -59,7 +59,7 @@ public final class SessionTable {
   private SkippedCommands skipped = SkippedCommands.NONE;
   private long lastIndex;
 
-  /** Null until an entry has switched the keys on. */
+  /** Null until an entry has set the limits of the keys. */
   private @Nullable KeyTable keys;
 
   /** Index of the entry that used the session of the last command before that command. */
@@ -141,7 +141,7 @@ public final class SessionTable {
     return true;
   }
 
-  /** Returns the limits of the idempotency keys, or null if they are not switched on. */
+  /** Returns the limits of the idempotency keys, or null if no entry has set them. */
   public @Nullable KeyLimits keyLimits() {
     return keys == null ? null : keys.limits();
   }
@@ -165,8 +165,7 @@ public final class SessionTable {
   public SessionDecision decide(LogEntry entry) {
     SessionDecision decision = verdictOn(entry);
     if (decision instanceof SessionDecision.Apply && KeyedCommand.isIn(entry)) {
-      // The keys can be off only if a forced configuration has lost their entry.
-      decision = keys == null ? SessionDecision.KeyRefused.NO_ROOM : keys.decide(entry);
+      decision = keys == null ? SessionDecision.KeyRefused.NO_LIMITS : keys.decide(entry);
     }
     if (!(decision instanceof SessionDecision.Apply)) {
       skipped = skipped.with(entry.index());

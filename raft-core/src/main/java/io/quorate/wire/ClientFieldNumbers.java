@@ -38,8 +38,7 @@ public final class ClientFieldNumbers {
   // ReasonField, in responses
   public static final int REASON = 41;
 
-  // IdempotencyKeyField, in responses
-  public static final int KEYS_ON = 42;
+  // Preview 9 sends 42 in responses, which nothing reads.
 
   // IdempotencyKeyField, required in requests
   public static final int IDEMPOTENCY_KEY = Fields.FIRST_REQUIRED;

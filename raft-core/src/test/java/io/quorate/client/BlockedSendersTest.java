@@ -37,19 +37,8 @@ class BlockedSendersTest {
   void randomRuns() {
     List<Iterator<RetriedCommand>> threads = List.of(thread(1), thread(2), thread(3));
     for (int seed = 0; seed < SEEDS; seed++) {
-      new Run(seed, new SessionLimits(false, 1, 4096), 0, 6_000).play(threads);
-      new Run(seed, new SessionLimits(false, 1, 4096), 0, 1).play(threads);
-    }
-  }
-
-  @Test
-  @DisplayName("commands without a key end while the keys stay off, whichever attempts are lost")
-  void keysStayOff() {
-    List<Iterator<RetriedCommand>> threads = List.of(thread(1), thread(2), thread(3));
-    for (int seed = 0; seed < SEEDS / 4; seed++) {
-      Run run = new Run(seed, SessionLimits.CLIENTS, 20_000, 1);
-      run.play(threads);
-      assertThat(run.lastPlainAt).as("seed %d", seed).isLessThan(run.keysAt);
+      new Run(seed, new SessionLimits(false, 1, 4096), 6_000).play(threads);
+      new Run(seed, new SessionLimits(false, 1, 4096), 1).play(threads);
     }
   }
 
@@ -81,26 +70,23 @@ class BlockedSendersTest {
     private final Set<Call> succeeded = new HashSet<>();
     private final int seed;
     private final SplittableRandom random;
+
+    /** Until then the server refuses keys, as one of preview 9 can. */
     private final long keysAt;
+
     private final long roomAt;
     private final int lossPercent;
 
-    /** The client has heard that the keys are on, as before the restart of a server. */
-    private final boolean isMisled;
-
     private long millis;
-    private long keysOffAt = Long.MAX_VALUE;
-    private long lastPlainAt;
     private long sessions;
     private long highest;
     private int ended;
 
-    Run(int seed, SessionLimits limits, long earliestKeys, int latestRoom) {
+    Run(int seed, SessionLimits limits, int latestRoom) {
       this.seed = seed;
-      isMisled = earliestKeys == 0 && seed % 2 == 0;
       session = new ClientSession<>(limits, this);
       random = new SplittableRandom(seed);
-      keysAt = earliestKeys + random.nextInt(6_000);
+      keysAt = random.nextInt(6_000);
       roomAt = random.nextInt(latestRoom);
       lossPercent = random.nextInt(3) * 5;
     }
@@ -131,11 +117,8 @@ class BlockedSendersTest {
     }
 
     private boolean mustFollow(RetriedCommand later, RetriedCommand earlier) {
-      boolean mayPass = earlier.hasKey()
-          && !later.hasKey()
-          && Math.min(later.sentAt / MILLI, keysAt + 5) - 3_000 >= keysOffAt;
       boolean isOrdered = roomAt == 0 || later.sender.equals(earlier.sender);
-      return isOrdered && later.arrival > earlier.arrival && !mayPass;
+      return isOrdered && later.arrival > earlier.arrival;
     }
 
     private void within(int longest, Runnable action) {
@@ -170,8 +153,7 @@ class BlockedSendersTest {
     }
 
     private ClientResponse serve(Call call, SessionCommand attempt, int distance) {
-      if (call.command.hasKey() && millis < keysAt) {
-        keysOffAt = Math.min(keysOffAt, millis);
+      if (KeyedCommand.isAt(call.command.bytes, 0) && millis < keysAt) {
         return ReasonField.refusal(Outcome.TRY_AGAIN, FailureReason.KEYS_OFF, "");
       } else if (call.command.size() == 1 && millis < roomAt) {
         return ReasonField.refusal(Outcome.OVERLOADED, FailureReason.NO_ROOM_FOR_SIZE, "");
@@ -209,15 +191,12 @@ class BlockedSendersTest {
     public void open() {
       highest = 0;
       ClientResponse opened = new ClientResponse(Outcome.DONE, ++sessions, 1, Bytes.EMPTY);
-      within(
-          10,
-          () -> session.onOpened(isMisled ? IdempotencyKeyField.withKeysOn(opened) : opened, 1));
+      within(10, () -> session.onOpened(opened, 1));
     }
 
     @Override
     public void giveUp(Call call) {
       ended++;
-      lastPlainAt = call.command.hasKey() ? lastPlainAt : millis;
       session.end(call);
       session.sendWaiting();
     }

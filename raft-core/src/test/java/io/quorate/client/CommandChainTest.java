@@ -10,7 +10,6 @@ import io.quorate.model.GroupId;
 import io.quorate.session.KeyedCommand;
 import io.quorate.session.SessionId;
 import io.quorate.session.SessionLimits;
-import io.quorate.text.LegacyPhrases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +28,7 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
   private static final ClientResponse TRY_AGAIN = ClientResponse.of(Outcome.TRY_AGAIN, "");
 
   private static final ClientResponse KEYS_OFF =
-      ClientResponse.of(Outcome.TRY_AGAIN, LegacyPhrases.KEYS_OFF);
+      ReasonField.refusal(Outcome.TRY_AGAIN, FailureReason.KEYS_OFF, "");
   private static final ClientResponse NO_ROOM =
       ReasonField.refusal(Outcome.OVERLOADED, FailureReason.NO_ROOM_FOR_SIZE, "");
 
@@ -191,137 +190,12 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
   }
 
   @Test
-  @DisplayName("commands do not wait for long behind one whose idempotency keys are off")
-  void keysStayOff() {
-    session.onOpened(IdempotencyKeyField.withKeysOn(OPENED), 1);
-    Call keyed = add("keyed");
-    Call x = add("x");
-    sent.clear();
-    pausesAfter(keyed, KEYS_OFF);
-    pausesAfter(x, EARLY);
-    pass(2_999);
-    expect("keyed");
-    pass(1);
-    pausesAfter(keyed, KEYS_OFF);
-    expect("x");
-    end(x);
-
-    add("keyed 2");
-    end(add("y"));
-    expect("y");
-    succeed(keyed);
-    add("keyed 3");
-    expect("keyed 2", "keyed 3-1");
-  }
-
-  @Test
-  @DisplayName("a command waits for the keys for half of its timeout, and takes earlier ones along")
-  void halfOfTheTimeout() {
-    Call keyed = add("keyed");
-    pausesAfter(keyed, KEYS_OFF);
-    add("x");
-    addOnOtherThread("other");
-    add("hasty", 21);
-    add("y");
-    pass(10);
-    pausesAfter(keyed, KEYS_OFF);
-    expect("keyed", "keyed");
-    pass(1);
-    expect("x", "other-1", "hasty-1");
-  }
-
-  @Test
-  @DisplayName("the short timeout of another thread takes no command past a key of its own thread")
-  void timeoutOfOtherThread() {
-    pausesAfter(add("keyed"), KEYS_OFF);
-    add("x");
-    addOnOtherThread("hasty", 10);
-    pass(5);
-    expect("keyed", "hasty");
-  }
-
-  @Test
-  @DisplayName("equal timeouts keep their order, although one command was slower to the session")
-  void nearlyEqualTimeouts() {
-    Call keyed = add("keyed");
-    add("x", 900);
-    addOnOtherThread("y", 870);
-    pass(400);
-    pausesAfter(keyed, KEYS_OFF);
-    pass(295);
-    expect("keyed", "x", "y-1", "keyed-1");
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"keyed", "large"})
   @DisplayName("the end of a blocked command costs no pass over all the others")
-  void longLine(String kind) {
-    boolean isKeyed = kind.equals("keyed");
-    Call first = add(kind);
-    pausesAfter(first, isKeyed ? KEYS_OFF : NO_ROOM);
-    List<Call> line = Stream.generate(() -> add(kind)).limit(2_000).toList();
-    if (isKeyed) {
-      end(first);
-    }
+  void longLine() {
+    pausesAfter(add("large"), NO_ROOM);
+    List<Call> line = Stream.generate(() -> add("large")).limit(2_000).toList();
     line.forEach(this::end);
     assertThat(visits).hasValueLessThan(100L * line.size());
-  }
-
-  @Test
-  @DisplayName("cancelled commands with keys do not delay the next one")
-  void cancelledKeys() {
-    Call first = add("keyed 1");
-    pausesAfter(first, KEYS_OFF);
-    List.of("keyed, cancelled", "keyed, cancelled", "keyed 2").forEach(this::add);
-    end(first);
-    expect("keyed 1", "keyed 2");
-  }
-
-  /** Lets a command with a key queue, and then time out after a second in flight. */
-  private void loseQueuedKey() {
-    Call first = add("keyed 1", 1_000);
-    Call second = add("keyed 2", 2_000);
-    for (Call call : List.of(first, second)) {
-      pass(1_000);
-      end(call);
-    }
-    expect("keyed 1", "keyed 2");
-  }
-
-  @ParameterizedTest
-  @ValueSource(longs = {3_000, 10_000})
-  @DisplayName("a late command with a key fails unsent only for one that has more time")
-  void lateKey(long nextTimeout) {
-    loseQueuedKey();
-    Call ahead = add("keyed ahead", 2_100);
-    add("keyed late", 3_000);
-    add("keyed next", nextTimeout);
-    pass(2_100);
-    end(ahead);
-    expect("keyed ahead", nextTimeout == 3_000 ? "keyed late" : "keyed next");
-  }
-
-  @Test
-  @DisplayName("a command with a key gets its whole timeout once the server answers quickly again")
-  void lateKeyAfterFault() {
-    loseQueuedKey();
-    pausesAfter(add("keyed late", 3_000), KEYS_OFF);
-    add("keyed next");
-    pass(2_900);
-    expect("keyed late", "keyed late");
-  }
-
-  @Test
-  @DisplayName("commands that lacked the keys in their places go again together")
-  void refusedInPlace() {
-    session.onOpened(IdempotencyKeyField.withKeysOn(OPENED), 1);
-    List<Call> calls = List.of(add("keyed 1"), add("keyed 2"), add("keyed 3"));
-    calls.forEach(call -> call.command.retries.onLost());
-    calls.forEach(call -> pausesAfter(call, KEYS_OFF));
-    sent.clear();
-    pass(10);
-    succeed(calls.get(0));
-    expect("keyed 1", "keyed 2", "keyed 3-1");
   }
 
   @Test
@@ -343,104 +217,21 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
   }
 
   @Test
-  @DisplayName("the successors of a command with a lost attempt keep their order behind the keys")
-  void lostKeyedAttempt() {
-    session.onOpened(IdempotencyKeyField.withKeysOn(OPENED), 1);
-    Call keyed = add("keyed");
-    List.of(add("x"), add("y")).forEach(call -> pausesAfter(call, EARLY));
-    keyed.command.retries.onLost();
-    pausesAfter(keyed, KEYS_OFF);
-    sent.clear();
-    pass(10);
-    succeed(keyed);
-    expect("keyed", "x", "y-1");
-  }
-
-  @Test
-  @DisplayName("a lost connection does not prolong the wait behind a key")
-  void lostConnectionWithoutKeys() {
-    Call first = add("keyed 1");
-    add("keyed 2");
-    add("x");
-    Call other = addOnOtherThread("other", 10);
-    expect("keyed 1");
-    first.command.retries.onLost();
-    pausesAfter(first, KEYS_OFF);
-    pass(5);
-    expect("other");
-    succeed(other);
-    pass(10);
-    succeed(first);
-    expect("keyed 1", "keyed 2", "x-1");
-  }
-
-  @Test
-  @DisplayName(
-      "commands with keys travel together at once if the keys were on when the session began")
-  void keysKnownToBeOn() {
-    session.onOpened(IdempotencyKeyField.withKeysOn(OPENED), 1);
+  @DisplayName("commands with keys travel together at once")
+  void keysTogether() {
     List.of("keyed 1", "keyed 2", "x").forEach(this::add);
     expect("keyed 1", "keyed 2-1", "x-1");
   }
 
   @Test
-  @DisplayName("a failure in the state machine shows that the keys are on, and a refusal does not")
-  void keysShownByFailure() {
-    Call refused = add("keyed 0");
-    session.onFailure(refused, ClientResponse.of(Outcome.REFUSED, ""));
-    end(refused);
-    Call first = add("keyed 1");
-    List.of("keyed 2", "x").forEach(this::add);
-    expect("keyed 0", "keyed 1");
-    session.onFailure(first, ClientResponse.of(Outcome.FAILED, ""));
-    end(first);
-    expect("keyed 2", "x-1");
-  }
-
-  @Test
-  @DisplayName("single answers that the keys are off let no command pass one of its thread")
-  void restartedServer() {
+  @DisplayName("a server of preview 9 whose keys are off causes an ordinary retry")
+  void keysOfPreview9() {
     Call keyed = add("keyed");
-    keyed.command.retries.onLost();
-    pausesAfter(keyed, KEYS_OFF);
-    add("x");
-    pass(10);
-    pass(9_000);
-    pausesAfter(keyed, KEYS_OFF);
+    Call x = add("x");
+    assertThat(pausesAfter(keyed, KEYS_OFF)).isTrue();
+    pausesAfter(x, EARLY);
     send(keyed);
-    pass(600);
-    pausesAfter(keyed, KEYS_OFF);
-    pass(300);
-    expect("keyed", "keyed", "keyed");
-    succeed(keyed);
-    expect("x");
-  }
-
-  @Test
-  @DisplayName("one slow answer that the keys are off lets no tight timeout pass its thread's key")
-  void tightTimeouts() {
-    Call keyed = add("keyed");
-    add("own", 3_000);
-    pass(900);
-    pausesAfter(keyed, KEYS_OFF);
-    pass(1);
-    expect("keyed");
-    addOnOtherThread("other", 2_000);
-    session.sendWaiting();
-    expect("other");
-  }
-
-  @Test
-  @DisplayName("slow commands of other threads do not prolong the wait for the keys")
-  void slowBystander() {
-    Call slow = addOnOtherThread("slow");
-    Call keyed = add("keyed");
-    add("x");
-    pausesAfter(keyed, KEYS_OFF);
-    pass(4_000);
-    succeed(slow);
-    pausesAfter(keyed, KEYS_OFF);
-    expect("slow", "keyed-1", "keyed", "x");
+    expect("keyed", "x-1", "keyed", "x-1");
   }
 
   @Test

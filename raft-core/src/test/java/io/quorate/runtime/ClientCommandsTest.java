@@ -70,7 +70,6 @@ class ClientCommandsTest {
         node.admission(),
         node.backups(),
         node.watches(),
-        node.keys(),
         node.stateIndex(),
         new ClientAccess<>(Codec.utf8(), Map.of(), Map.of(), false, Map.of())));
   }

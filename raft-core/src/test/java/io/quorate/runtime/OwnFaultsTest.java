@@ -59,7 +59,6 @@ class OwnFaultsTest {
         node.admission(),
         node.backups(),
         node.watches(),
-        node.keys(),
         node.stateIndex(),
         new ClientAccess<>(Codec.utf8(), Map.of(), Map.of(), false, Map.of())));
     SessionCommand command = new SessionCommand(new SessionId(1, 7), 1, 1, Bytes.utf8("x"));

@@ -97,11 +97,11 @@ class KeysTest {
 
   @Test
   @DisplayName(
-      "nothing is applied with a key before the keys are on, or after an unknown extension")
+      "nothing is applied with a key before the first limits, or after an unknown extension")
   void off() {
     assertThat(table.extend(next(EntryKind.EXTENSION, Bytes.wrap(new byte[16]))))
         .isFalse();
-    assertThat(table.decide(command("key", "a"))).isEqualTo(NO_ROOM);
+    assertThat(table.decide(command("key", "a"))).isEqualTo(SessionDecision.KeyRefused.NO_LIMITS);
     assertThat(table.toBytes().toByteArray()[0]).isEqualTo((byte) 3);
   }
 
@@ -157,11 +157,10 @@ class KeysTest {
   @DisplayName("the refusal for a client tells the time, and ends as earlier releases expect")
   void refusal() {
     assertThat(LegacyPhrases.keysFullFor(1234)).endsWith(LegacyPhrases.KEYS_FULL);
-    assertThat(CachedOutcome.isLackOfRoom(CachedOutcome.ofFailure(LegacyPhrases.KEYS_FULL)))
-        .isTrue();
-    assertThat(CachedOutcome.isLackOfRoom(CachedOutcome.ofFailure(LegacyPhrases.KEY_REUSED)))
-        .isFalse();
-    assertThat(CachedOutcome.isLackOfRoom(CachedOutcome.OF_NULL)).isFalse();
+    assertThat(CachedOutcome.keyRefusalIn(CachedOutcome.ofFailure(LegacyPhrases.KEYS_FULL)))
+        .isEqualTo(SessionDecision.KeyRefused.NO_ROOM);
+    assertThat(CachedOutcome.keyRefusalIn(CachedOutcome.ofFailure("other"))).isNull();
+    assertThat(CachedOutcome.keyRefusalIn(CachedOutcome.OF_NULL)).isNull();
     assertThat(LegacyPhrases.millisUntilRoomIn("failed: " + LegacyPhrases.keysFullFor(1234)))
         .isEqualTo(1234);
     assertThat(LegacyPhrases.millisUntilRoomIn(LegacyPhrases.KEYS_FULL)).isZero();

@@ -45,7 +45,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -96,20 +95,28 @@ public final class Admission<C, R> {
    * @param fence term in which this server must append the command, or 0 for any
    */
   public CompletableFuture<Applied<R>> propose(C command, Duration timeout, long fence) {
-    return propose(null, command, timeout, fence, null);
+    return propose(null, command, timeout, fence);
   }
 
-  /**
-   * Proposes a command with or without an idempotency key.
-   *
-   * @param holder gets the proposal instead of the loop, or null
-   */
-  CompletableFuture<Applied<R>> propose(
-      @Nullable String key,
-      C command,
-      Duration timeout,
-      long fence,
-      @Nullable Consumer<PendingProposal<C, R>> holder) {
+  /** Proposes a command of the application with an idempotency key. */
+  public CompletableFuture<Applied<R>> proposeOnce(String key, C command, Duration timeout) {
+    KeyedCommand.checkKey(requireNonNull(key, "key"));
+    if (!application.isWitness()) {
+      requireKeys();
+    }
+    return propose(key, command, timeout, 0);
+  }
+
+  /** Throws an IllegalStateException if this server takes no commands with idempotency keys. */
+  public void requireKeys() {
+    if (application.keys() == null) {
+      throw new IllegalStateException(
+          node.self() + " takes no idempotency keys: call RaftNode.Builder.keys");
+    }
+  }
+
+  private CompletableFuture<Applied<R>> propose(
+      @Nullable String key, C command, Duration timeout, long fence) {
     if (application.isWitness()) {
       return RequestFuture.failed(noStateMachine());
     }
@@ -156,9 +163,7 @@ public final class Admission<C, R> {
     }
     PendingProposal<C, R> proposal =
         new PendingProposal<>(encoded, decoded, charged, now, deadline, fence);
-    if (holder != null) {
-      holder.accept(proposal);
-    } else if (!linger.post(proposal, now)) {
+    if (!linger.post(proposal, now)) {
       proposal.fail(proposal.stopped("closed"));
     }
     return proposal.future();

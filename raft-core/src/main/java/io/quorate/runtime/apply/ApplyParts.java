@@ -50,7 +50,6 @@ public final class ApplyParts<C, R> implements AutomaticEntries.Needs {
 
   private final ProposalLinger linger;
   private final Watches watches;
-  private final MemberPings pings;
   private final @Nullable KeySettings<R> keys;
 
   public ApplyParts(
@@ -84,7 +83,6 @@ public final class ApplyParts<C, R> implements AutomaticEntries.Needs {
         new StateCapture(node, stateMachine, commands, snapshots, callbacks, restored, light);
     linger = new ProposalLinger(node.loop());
     watches = new Watches(node.workers(), gate::isClosed);
-    this.pings = pings;
     keys = application.keys();
     lastSnapshot =
         new ShutdownSnapshot(node.core(), commands, snapshots, keys == null ? null : light);
@@ -120,8 +118,8 @@ public final class ApplyParts<C, R> implements AutomaticEntries.Needs {
     return commands.keyCapacity();
   }
 
-  /** Returns whether the state contains the entry that switches the idempotency keys on. */
-  public boolean hasKeys() {
+  /** Returns whether the state contains limits of the idempotency keys. */
+  public boolean hasKeyLimits() {
     return commands.keyLimits() != null;
   }
 
@@ -131,7 +129,7 @@ public final class ApplyParts<C, R> implements AutomaticEntries.Needs {
    * fact, after which preview 2 cannot open the log. So a group that preview 2 can run gets none.
    */
   public boolean guardsFailures() {
-    return durable != null || keys != null || hasKeys();
+    return durable != null || keys != null || hasKeyLimits();
   }
 
   @Override
@@ -140,17 +138,10 @@ public final class ApplyParts<C, R> implements AutomaticEntries.Needs {
   }
 
   @Override
-  public @Nullable Bytes missingExtension() {
+  public @Nullable Bytes missingLimits() {
     return keys == null || keys.limits().equals(commands.keyLimits())
         ? null
         : keys.limits().toBytes();
-  }
-
-  @Override
-  public boolean isExtensionSafe() {
-    return hasKeys()
-        || node.core().status().configuration().members().stream()
-            .allMatch(member -> member.equals(node.self()) || pings.answers(member));
   }
 
   public void start() {

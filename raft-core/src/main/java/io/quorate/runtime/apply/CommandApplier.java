@@ -70,7 +70,7 @@ final class CommandApplier<C, R> {
   /** Commands that were not applied. The loop of the group reads them after the index. */
   private volatile SkippedCommands skipped;
 
-  /** Limits of the idempotency keys, or null if they are off. Any thread reads them. */
+  /** Limits of the idempotency keys, or null if none are set. Any thread reads them. */
   private volatile @Nullable KeyLimits keyLimits;
 
   /** Room for further keys after the last batch, or null if there is plenty. For any thread. */
@@ -426,8 +426,10 @@ final class CommandApplier<C, R> {
       return;
     }
     Bytes outcome = duplicate.response();
-    if (outcome != null && CachedOutcome.isLackOfRoom(outcome)) {
-      proposal.failBecause(SessionDecision.KeyRefused.NO_ROOM);
+    SessionDecision.KeyRefused refused =
+        outcome == null ? null : CachedOutcome.keyRefusalIn(outcome);
+    if (refused != null) {
+      proposal.failBecause(refused);
     } else if (outcome != null && CachedOutcome.isFailure(outcome)) {
       proposal.failBecause(CachedOutcome.failureIn(outcome));
     } else if (outcome != null && proposal.isOfClient()) {

@@ -134,13 +134,6 @@ public final class CoreHandle {
     }
   }
 
-  /** Returns whether this server knows a leader, and has applied an entry of its term. */
-  public boolean hasReachedTerm() {
-    synchronized (core) {
-      return core.leader() != null && core.termAt(core.lastApplied()) == core.term();
-    }
-  }
-
   /** Returns whether the cluster has removed this server. */
   public boolean isRemoved() {
     synchronized (core) {

@@ -90,6 +90,12 @@ public final class MemberPings implements Workers.Handler<MemberPings.Task> {
     return member != null && member.isAbsent(workers.nanoTime());
   }
 
+  /** Returns whether another member has not said that it has a later release than preview 9. */
+  public boolean mayBePreview9(NodeId server) {
+    PingedMember member = members.get(server);
+    return member == null || !member.hasVersion5();
+  }
+
   /** Returns the findings about members with which this server cannot work. */
   public List<Finding> findings() {
     return findings;

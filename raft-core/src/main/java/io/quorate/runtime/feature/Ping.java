@@ -25,8 +25,8 @@ record Ping(long sentAt, long features) {
   /** Those of them that a server of preview 9 lacks if its log does not support extensions. */
   static final long OF_THE_LOG = 0x12;
 
-  /** Tells a later release, on any transport, that this server has version 5 of the protocol. */
-  private static final long VERSION_5 = 0x2_0000;
+  /** The sender has version 5 of the protocol, which only Netty also tells in its handshake. */
+  static final long VERSION_5 = 0x2_0000;
 
   /** Features of this release. */
   static final long OWN = REQUIRED | VERSION_5;

@@ -32,6 +32,7 @@ final class PingedMember {
   private volatile long missing;
 
   private long reportedAt;
+  private volatile boolean hasVersion5;
 
   /** A ping or an answer of the present process has arrived. */
   private boolean hasReported;
@@ -56,6 +57,10 @@ final class PingedMember {
     return answer.hasRun && !answers(now);
   }
 
+  boolean hasVersion5() {
+    return hasVersion5;
+  }
+
   boolean isRefused() {
     return missing != 0;
   }
@@ -70,6 +75,7 @@ final class PingedMember {
   /** Takes a ping of the member. */
   void onPing(Ping ping, long now) {
     missing = ping.missing();
+    hasVersion5 = (ping.features() & Ping.VERSION_5) != 0;
     reportedAt = now;
     hasReported = true;
     roundsWithoutPing = 0;

@@ -27,12 +27,9 @@ public final class AutomaticEntries {
     /** Returns the time for which the state needs an entry, or Long.MAX_VALUE. */
     long deadline();
 
-    /** Returns the extension entry that the state lacks, or null. */
+    /** Returns this server's limits of the keys if the state has others or none, or else null. */
     @Nullable
-    Bytes missingExtension();
-
-    /** Returns whether all members can take that entry. */
-    boolean isExtensionSafe();
+    Bytes missingLimits();
   }
 
   private static final Unasked EMPTY = new Unasked(EntryKind.NO_OP, Bytes.EMPTY);
@@ -40,7 +37,8 @@ public final class AutomaticEntries {
   /** Shortest time between two empty entries, so that many timers share one. */
   private static final long TIMER_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-  private static final long EXTENSION_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+  /** Pause after the core has refused the limits, as during a transfer. */
+  private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
   /** Longest sleep, after which the leader reads its wall clock again. */
   private static final long MAX_WAIT_MILLIS = TimeUnit.MINUTES.toMillis(1);
@@ -48,14 +46,10 @@ public final class AutomaticEntries {
   private final RaftCore core;
   private final Needs needs;
   private long timerNotBefore;
-  private long extensionNotBefore;
+  private long limitsNotBefore;
 
-  /**
-   * The term of the last look at the extension, and the entry that must be applied before the next.
-   */
-  private long term;
-
-  private long awaited;
+  /** Last term in which this server has appended its limits. */
+  private long limitsTerm;
 
   public AutomaticEntries(RaftCore core, Needs needs) {
     this.core = core;
@@ -64,9 +58,9 @@ public final class AutomaticEntries {
 
   /** Proposes the entries that are due. */
   public void beforeFlush(long now, Consumer<Input> toCore) {
-    if (extensionAt() <= now) {
-      extensionNotBefore = now + EXTENSION_NANOS;
-      proposeExtension(toCore);
+    if (limitsAt() <= now) {
+      limitsNotBefore = now + RETRY_NANOS;
+      beforeCommands(toCore);
     }
     if (timerAt(now) <= now) {
       timerNotBefore = now + TIMER_NANOS;
@@ -74,30 +68,30 @@ public final class AutomaticEntries {
     }
   }
 
+  /**
+   * Proposes the limits of the keys if they are missing, so that they precede each command of this
+   * leader. If the core refuses them, it also refuses the commands that follow at once.
+   */
+  public void beforeCommands(Consumer<Input> toCore) {
+    Bytes limits = limitsToAppend();
+    if (limits != null) {
+      long last = core.lastIndex();
+      toCore.accept(new Input.Proposals(List.of(new Unasked(EntryKind.EXTENSION, limits))));
+      limitsTerm = core.lastIndex() > last ? core.term() : limitsTerm;
+    }
+  }
+
   /** Returns the time at which {@link #beforeFlush} has work, or Long.MAX_VALUE. */
   public long deadline(long now) {
-    return Math.min(extensionAt(), timerAt(now));
+    return Math.min(limitsAt(), timerAt(now));
   }
 
-  private long extensionAt() {
-    return needs.missingExtension() != null && core.isLeader()
-        ? extensionNotBefore
-        : Long.MAX_VALUE;
+  private long limitsAt() {
+    return limitsToAppend() != null ? limitsNotBefore : Long.MAX_VALUE;
   }
 
-  private void proposeExtension(Consumer<Input> toCore) {
-    if (!core.leads(term)) {
-      // An entry of an earlier leader may be on its way.
-      term = core.status().term();
-      awaited = core.lastIndex();
-    }
-    if (needs.appliedIndex() >= awaited && needs.isExtensionSafe()) {
-      Bytes extension = needs.missingExtension();
-      if (extension != null) {
-        toCore.accept(new Input.Proposals(List.of(new Unasked(EntryKind.EXTENSION, extension))));
-        awaited = core.lastIndex();
-      }
-    }
+  private @Nullable Bytes limitsToAppend() {
+    return core.isLeader() && core.term() != limitsTerm ? needs.missingLimits() : null;
   }
 
   private long timerAt(long now) {

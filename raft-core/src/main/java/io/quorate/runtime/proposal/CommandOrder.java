@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.proposal;
 
+import static java.util.Objects.requireNonNull;
+
 import io.quorate.NotLeaderException;
 import io.quorate.client.UrgentCommands;
 import io.quorate.core.RaftCore;
@@ -16,6 +18,7 @@ import io.quorate.runtime.request.FollowerRejections;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -32,14 +35,9 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *   command              waits in        until
  *   urgent               nothing         it may overtake the others
- *   own, keys are off    awaitingKeys    idempotency keys are on; then it joins the queue
  *   own                  queue           no earlier one can fall behind it, and the window has room
  *   of a remote client   clientsWaiting  the window has room
  * </pre>
- *
- * <p>The second path is for a command with an idempotency key in a group that has not switched such
- * keys on yet. An urgent command with such a key takes it too. Later own commands without a key
- * wait behind it, at most for their {@link KeyWaitTimeout}.
  *
  * <p>An own command is one of a caller on this server. It keeps its place in the
  * {@link OrderedCommandQueue} until it ends, so B waits there for the retry of A. A remote client's
@@ -50,10 +48,17 @@ import org.jspecify.annotations.Nullable;
  * none. When the window has room again, the older of the first own command and the first command of
  * a client goes first, so that neither kind starves.
  *
+ * <p>A leader of preview 9 appends the limits of the idempotency keys only some time after its
+ * election, and an earlier command with a key would fail. So for the first seconds of such a
+ * leader, the window has no room for that command until this server has applied the limits.
+ *
  * <p>Only the loop of the group uses this class. If assertions are enabled, as in the simulation,
  * each batch ends with {@link OrderedCommandQueue#invariantsHold}.
  */
 public final class CommandOrder<C, R> {
+  /** Time in which a leader of preview 9 appends the limits of the keys, if all members run. */
+  static final long LIMITS_NANOS = TimeUnit.SECONDS.toNanos(3);
+
   /** The commands that have begun an attempt and have not ended. */
   private final OpenProposals<C, R> open;
 
@@ -62,10 +67,11 @@ public final class CommandOrder<C, R> {
   private final UrgentCommands urgent;
   private final OrderedCommandQueue<C, R> queue;
 
+  /** Tells whether a leader may have preview 9, while this server knows no limits of keys. */
+  private final Predicate<NodeId> mayOweLimits;
+
   /** The proposals that have arrived in this batch. */
   private final ArrayDeque<PendingProposal<C, R>> arrived = new ArrayDeque<>();
-
-  private final CommandsAwaitingKeys<C, R> awaitingKeys = new CommandsAwaitingKeys<>();
 
   /** Commands of remote clients that wait for room. Their order is checked when they leave. */
   private final ArrayDeque<PendingProposal<C, R>> clientsWaiting = new ArrayDeque<>(1);
@@ -79,6 +85,9 @@ public final class CommandOrder<C, R> {
   /** Another server leads in this batch, so the window applies. */
   private boolean forwards;
 
+  /** That leader is so new that it may be about to append the limits of the keys. */
+  private boolean isLeaderNew;
+
   /** Bytes in the window, including the attempts of this batch. */
   private long unanswered;
 
@@ -88,6 +97,7 @@ public final class CommandOrder<C, R> {
   // The term and the leader of the last batch. After a change, attempts on their way may be lost.
   private long term;
   private @Nullable NodeId leader;
+  private long leaderSince;
 
   /** Time at which {@link #tick} next asks whether anything keeps this server from forwarding. */
   private long checkObstacleAt = Long.MIN_VALUE;
@@ -96,7 +106,9 @@ public final class CommandOrder<C, R> {
       OpenProposals<C, R> open,
       Forwarding forwarding,
       CallbackExecutor callbacks,
-      UrgentCommands urgent) {
+      UrgentCommands urgent,
+      Predicate<NodeId> mayOweLimits) {
+    this.mayOweLimits = mayOweLimits;
     this.open = open;
     this.forwarding = forwarding;
     this.callbacks = callbacks;
@@ -126,16 +138,15 @@ public final class CommandOrder<C, R> {
     if (term != core.term() || !Objects.equals(leader, core.leader())) {
       term = core.term();
       leader = core.leader();
+      leaderSince = now;
       open.onCommandsMayBeLost();
       open.retries.hasten();
       forwarding.onLeaderChanged();
     }
     forwards = leader != null && !core.isLeader();
+    isLeaderNew = forwards && now - leaderSince < LIMITS_NANOS;
     unanswered = forwarding.unansweredBytes();
     isFull = false;
-    if (!awaitingKeys.isEmpty()) {
-      awaitingKeys.release(core, now, queue::add);
-    }
     releaseQueue(core, now, mayBegin, attempts);
     while (!clientsWaiting.isEmpty()
         && (clientsWaiting.getFirst().isOver() || fits(clientsWaiting.getFirst()))) {
@@ -155,12 +166,11 @@ public final class CommandOrder<C, R> {
   /** Sends a proposal of this batch down its path; see the table in the comment of the class. */
   private void take(
       PendingProposal<C, R> proposal, RaftCore core, long now, List<Proposal> attempts) {
-    if (!proposal.lacksKeys() && isUrgent(proposal)) {
+    if (isUrgent(proposal)) {
       begin(proposal, attempts);
     } else if (!proposal.isOfClient()) {
       boolean isHolding = queue.isHolding();
-      if (!(isHolding && refuseForBacklog(proposal, core, now))
-          && !awaitingKeys.keeps(proposal, now)) {
+      if (!(isHolding && refuseForBacklog(proposal, core, now))) {
         queue.add(proposal);
       }
       if (!isHolding) {
@@ -229,6 +239,7 @@ public final class CommandOrder<C, R> {
     isFull |= forwards
         && unanswered > 0
         && unanswered + Propose.weight(command.command()) > ForwardingWindow.MAX_UNANSWERED_BYTES;
+    isFull |= isLeaderNew && command.hasKey() && mayOweLimits.test(requireNonNull(leader));
     return !isFull;
   }
 
@@ -255,13 +266,12 @@ public final class CommandOrder<C, R> {
    * @return the time at which {@link #release} may have attempts, or Long.MAX_VALUE
    */
   public long tick(long now) {
-    boolean isWaiting = !awaitingKeys.isEmpty() || !clientsWaiting.isEmpty();
+    boolean isWaiting = !clientsWaiting.isEmpty();
     if ((isWaiting || queue.isHolding()) && now >= checkObstacleAt) {
       checkObstacleAt = now + OrderedCommandQueue.SHORT_PAUSE;
       Refusal obstacle = forwarding.obstacle();
       if (obstacle != null && (leader != null || obstacle == Refusal.NOT_LEADER)) {
         open.retries.refuseQueued(obstacle);
-        awaitingKeys.takeAll().forEach(command -> open.retries.refuse(command, obstacle));
       }
     }
     return Math.min(

@@ -23,8 +23,6 @@ import io.quorate.session.KeyedCommand;
 import io.quorate.session.SessionCommand;
 import io.quorate.session.SessionDecision.KeyRefused;
 import io.quorate.session.SessionId;
-import io.quorate.text.LegacyPhrases;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -78,9 +76,6 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
     COMMITTED
   }
 
-  /** The thread that has proposed the command. */
-  final Thread thread = Thread.currentThread();
-
   private final @Nullable C decoded;
   private final boolean isOfClient;
   private final CommandAccount account;
@@ -133,9 +128,6 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
 
   /** Difference to the number that a remote client's command must follow, or 0 if there is none. */
   private int distance;
-
-  /** Tells whether the idempotency keys are on, or null if the command need not wait for them. */
-  private @Nullable BooleanSupplier areKeysOn;
 
   /**
    * Creates a proposal of this server.
@@ -195,19 +187,9 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
     this.distance = distance;
   }
 
-  /** Keeps the command out of the log until the keys are on. Call it before the loop gets it. */
-  public void awaitKeys(BooleanSupplier areOn) {
-    areKeysOn = areOn;
-  }
-
-  /** Returns whether the command waits until the group takes idempotency keys. */
-  public boolean lacksKeys() {
-    return areKeysOn != null && !areKeysOn.getAsBoolean();
-  }
-
-  /** Returns whether a command of this server that has no number yet has an idempotency key. */
+  /** Returns whether the command has an idempotency key. */
   boolean hasKey() {
-    return KeyedCommand.isAt(payload, 0);
+    return KeyedCommand.isAt(payload, kind == EntryKind.COMMAND ? 0 : SessionCommand.HEADER_BYTES);
   }
 
   int distance() {
@@ -382,6 +364,9 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
     if (refused == KeyRefused.NO_ROOM) {
       fail(RaftException.withReason(
           FailureReason.KEYS_FULL, new OverloadedException(refused.reason())));
+    } else if (refused == KeyRefused.NO_LIMITS) {
+      fail(RaftException.withReason(
+          FailureReason.KEYS_OFF, new UnavailableException(refused.reason())));
     } else {
       failBecause(refused.reason());
     }
@@ -397,7 +382,7 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
       return new OverloadedException("the leader has no room for earlier commands of this server");
     }
     if (!mayBeApplied()) {
-      return lacksKeys() ? new UnavailableException(LegacyPhrases.KEYS_OFF) : notTaken.get();
+      return notTaken.get();
     }
     long millis = (deadline - madeAt) / 1_000_000;
     return new OutcomeUnknownException("it was not committed and applied within " + millis + " ms");

@@ -92,23 +92,12 @@ final class ApplicationRequests<C, R> {
           wait == null ? queries.ask(ask, timeout) : queries.watch(ask, timeout, wait), responder);
     } else if (action instanceof OpenSession open) {
       Bytes payload = new SessionOpening(open.mark(), rights.sessions()).toBytes();
-      propose(
-          EntryKind.OPEN_SESSION,
-          payload,
-          0,
-          timeout,
-          response -> responder.accept(withStateOfKeys(response)));
+      propose(EntryKind.OPEN_SESSION, payload, 0, timeout, responder);
     } else if (action instanceof ReadChanges changes) {
       respond(readChanges(rights, changes.from(), timeout), responder);
     } else {
       throw new IllegalStateException("unhandled request of an application: " + action);
     }
-  }
-
-  private ClientResponse withStateOfKeys(ClientResponse response) {
-    return served.keys().areOn().getAsBoolean()
-        ? IdempotencyKeyField.withKeysOn(response)
-        : response;
   }
 
   /** Submits the checked commands if they have waited long enough for further ones. */
@@ -171,32 +160,23 @@ final class ApplicationRequests<C, R> {
     }
   }
 
-  /** Returns the answer to a command whose key or size keeps it out, or null. */
+  /** Returns the answer to a command whose size keeps it out, or null. */
   private @Nullable ClientResponse check(ClientRequest request, Bytes payload) {
-    String keysOff = checkKey(request, payload);
-    if (keysOff != null) {
-      // The reason lets later commands pass, although an election or a replay may bring the keys.
-      return served.core().hasReachedTerm()
-          ? ReasonField.refusal(Outcome.TRY_AGAIN, FailureReason.KEYS_OFF, keysOff)
-          : ClientResponse.of(
-              Outcome.TRY_AGAIN,
-              served.api().id() + " has not caught up with a leader, and there " + keysOff);
-    }
+    checkKey(request, payload);
     String tooLarge = served.admission().whyTooLarge(payload.size() - SessionCommand.HEADER_BYTES);
     return tooLarge == null
         ? null
         : ReasonField.refusal(Outcome.REFUSED, FailureReason.TOO_LARGE, tooLarge);
   }
 
-  /** Returns why a command with a key must come again later, or null. Throws if it never may. */
-  private @Nullable String checkKey(ClientRequest request, Bytes payload) {
-    if (!KeyedCommand.isAt(payload, SessionCommand.HEADER_BYTES)) {
-      return null;
+  /** Throws if a command has the mark of a key, and this server or its client has no keys. */
+  private void checkKey(ClientRequest request, Bytes payload) {
+    if (KeyedCommand.isAt(payload, SessionCommand.HEADER_BYTES)) {
+      if (!IdempotencyKeyField.isAskedBy(request)) {
+        KeyedCommand.checkPlain(SessionCommand.commandIn(payload));
+      }
+      served.admission().requireKeys();
     }
-    if (!IdempotencyKeyField.isAskedBy(request)) {
-      KeyedCommand.checkPlain(SessionCommand.commandIn(payload));
-    }
-    return served.keys().whyNotYet();
   }
 
   private static ClientResponse done(Applied<Bytes> applied) {

@@ -96,6 +96,8 @@ final class Responses {
     return failure instanceof CommandFailedException
         || failure instanceof MembershipChangeException
         || failure instanceof TransferFailedException
-        || failure instanceof SnapshotFailedException;
+        || failure instanceof SnapshotFailedException
+        // The command is in the log, and has used up its number.
+        || RaftException.reasonOf(failure) == FailureReason.KEYS_OFF;
   }
 }

@@ -6,7 +6,6 @@ import io.quorate.client.GroupIdentity;
 import io.quorate.core.api.CoreStatus;
 import io.quorate.runtime.admission.Admission;
 import io.quorate.runtime.admission.BackupAdmission;
-import io.quorate.runtime.admission.KeyAdmission;
 import io.quorate.runtime.admission.WatchAdmission;
 import io.quorate.runtime.apply.ClientAccess;
 import io.quorate.runtime.context.CoreHandle;
@@ -27,7 +26,6 @@ public record ServedNode<C, R>(
     Admission<C, R> admission,
     BackupAdmission backups,
     WatchAdmission watches,
-    KeyAdmission<C, R> keys,
     LongSupplier stateIndex,
     @Nullable ClientAccess<R> access) {
   /**

@@ -20,14 +20,12 @@ import io.quorate.model.EntryKind;
 import io.quorate.model.LogId;
 import io.quorate.runtime.SteppedNode;
 import io.quorate.runtime.SteppedNode.TrackedRequest;
-import io.quorate.session.KeyedCommand;
 import io.quorate.session.SessionCommand;
 import io.quorate.session.SessionId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -179,42 +177,6 @@ class CommandOrderTest extends PlayedLeader {
     answer(fitting.get(0), Result.APPENDED);
     assertThat(forwardedAfter(0)).map(String::length).containsExactly(1 << 20, 1);
     assertThat(outcomes).noneMatch(CompletableFuture::isDone);
-  }
-
-  @Test
-  @DisplayName(
-      "a short timeout passes a command that waits for the keys in time, and takes no other with it")
-  void keysOff() {
-    node = new SteppedNode(A).leading();
-    AtomicBoolean areOn = new AtomicBoolean();
-    long now = node.workers.nanoTime();
-    PendingProposal<String, String> keyed = new PendingProposal<>(
-        KeyedCommand.of("k", Bytes.utf8("keyed")),
-        "keyed",
-        SteppedNode.account(1 << 20),
-        now,
-        now + 100 * REPEAT,
-        0);
-    keyed.awaitKeys(areOn::get);
-    CompletableFuture<?> outcome = node.served().admission().submit(keyed);
-    node.propose("x");
-    CompletableFuture.supplyAsync(
-            () -> List.of(node.node.propose("hasty", Duration.ofMillis(200))),
-            task -> new Thread(task).start())
-        .join();
-    node.workers.runAll();
-    assertThat(node.applied).isEmpty();
-    node.workers.pass(REPEAT + PAUSE);
-    assertThat(node.applied).as("after half of its timeout").containsExactly("hasty");
-
-    node.workers.pass(23 * REPEAT - PAUSE);
-    assertThat(node.applied).containsExactly("hasty");
-    node.workers.pass(2 * REPEAT);
-    assertThat(node.applied).as("after half of its timeout").containsExactly("hasty", "x");
-    assertThat(outcome).isNotDone();
-    areOn.set(true);
-    node.workers.pass(PAUSE);
-    assertThat(outcome).isDone();
   }
 
   @Test

@@ -118,7 +118,6 @@ class ChangeFeedTest {
         served.admission(),
         served.backups(),
         served.watches(),
-        served.keys(),
         served.stateIndex(),
         new ClientAccess<>(Codec.utf8(), Map.of(), Map.of(), true, Map.of())));
     List<ClientResponse> answers = new ArrayList<>();

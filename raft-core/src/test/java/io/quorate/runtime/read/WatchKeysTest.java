@@ -216,7 +216,6 @@ class WatchKeysTest {
         own.admission(),
         own.backups(),
         own.watches(),
-        own.keys(),
         own.stateIndex(),
         new ClientAccess<>(Codec.utf8(), Map.of(), Map.of(), false, Map.of("has", condition))));
     Ask ask = new Ask("has", ReadConsistency.LINEARIZABLE, Bytes.utf8("a"));

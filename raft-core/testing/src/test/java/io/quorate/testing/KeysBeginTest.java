@@ -3,6 +3,7 @@ package io.quorate.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.Applied;
 import io.quorate.Codec;
 import io.quorate.model.NodeId;
 import java.time.Duration;
@@ -11,38 +12,32 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Requests whose timeouts end while the cluster switches the idempotency keys on. */
+/** The first commands with idempotency keys in a cluster. */
 @NullMarked
 class KeysBeginTest {
-  @Test
-  @DisplayName("a request that times out just after the keys begin is unknown, and is applied once")
-  void timeoutsAroundTheSwitch() {
-    try (var cluster = TestCluster.start(3, 1, Sum::correct, Codec.int64())) {
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4, 5})
+  @DisplayName("keys work as soon as a leader does, also while a member is down")
+  void withOneDown(int seed) {
+    try (var cluster = TestCluster.start(3, seed, Sum::correct, Codec.int64())) {
       cluster.keys(Codec.int64(), Duration.ofDays(1));
-      NodeId late = cluster.servers().get(2);
-      cluster.crash(late);
-      NodeId leader = cluster.leader();
-      cluster.advance(Duration.ofSeconds(2));
-      // A commit takes longer than the distance between two timeouts.
-      cluster.servers().forEach(to -> cluster.network().slow(leader, to, 150_000_000));
-      List<CompletableFuture<String>> requests = new ArrayList<>();
-      for (int i = 1; i <= 60; i++) {
-        requests.add(cluster
-            .node(leader)
-            .proposeOnce("key " + i, 1L, Duration.ofMillis(100L * i))
-            .handle((applied, failure) ->
-                failure == null ? "applied" : failure.getClass().getSimpleName()));
+      cluster.crash(cluster.servers().get(2));
+      // No leader is elected yet, so these commands reach it at the start of its term.
+      List<CompletableFuture<Applied<Long>>> requests = new ArrayList<>();
+      for (NodeId server : cluster.servers().subList(0, 2)) {
+        requests.add(cluster.node(server).proposeOnce("key of " + server, 1L));
+        requests.add(cluster.node(server).propose(1L));
+        requests.add(cluster.node(server).proposeOnce("shared key", 1L));
       }
-      cluster.restart(late);
 
-      List<String> outcomes = requests.stream().map(cluster::await).toList();
-      assertThat(outcomes.stream().distinct())
-          .containsExactly("UnavailableException", "OutcomeUnknownException", "applied");
-      long refused = outcomes.stream().filter("UnavailableException"::equals).count();
-      cluster.await(cluster.node(leader).proposeOnce("key " + (refused + 1), 1L));
-      assertThat(cluster.read(Sum::state).value()).isEqualTo(requests.size() - refused);
+      List<Long> indexes =
+          requests.stream().map(request -> cluster.await(request).index()).toList();
+      assertThat(indexes.subList(0, 2)).isSorted();
+      assertThat(indexes.subList(3, 5)).isSorted();
+      assertThat(cluster.read(Sum::state).value()).isEqualTo(5);
     }
   }
 }

@@ -101,11 +101,7 @@ import org.jspecify.annotations.Nullable;
  * If each call returns before the next begins, as in a thread, a coroutine or under a lock, the
  * commands that succeed take effect in that order. So a command that is retried delays the later
  * ones of this client. One that fails leaves a gap, and one with an unknown outcome may take effect
- * after later ones. Other threads pass a large command that waits for room. While the idempotency
- * keys are off, a command without a key passes those with keys after about three seconds, or a
- * third to a half of its timeout, or sooner if it has no time for two more round trips and the key
- * is another thread's. It then also passes a command with a longer timeout that another thread has
- * proposed behind a key of its own.
+ * after later ones. Other threads pass a large command that waits for room.
  *
  * <h2>Futures</h2>
  *

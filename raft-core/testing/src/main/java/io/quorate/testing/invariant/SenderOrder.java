@@ -4,7 +4,6 @@ package io.quorate.testing.invariant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,8 +11,7 @@ import org.jspecify.annotations.Nullable;
  * numbers. For a node, that holds for all applied commands. For a remote client, it holds for those
  * that succeed, because an attempt that the client has given up may arrive at any time.
  *
- * <p>A command without a key may pass one that has waited for the keys. A repeat of a key has no
- * place.
+ * <p>A repeat of a key has no place.
  */
 public final class SenderOrder {
   /** A node in one process, or a remote client. */
@@ -29,28 +27,12 @@ public final class SenderOrder {
 
   private final Map<Long, Sender> senders = new HashMap<>();
 
-  /** For each command with a key, whether those without a key may pass it. */
-  private final Map<Long, BooleanSupplier> keyed = new HashMap<>();
-
-  /** The indexes of the commands that can be passed, which {@link #indexes} leaves out. */
-  private final Map<Sender, TreeMap<Long, Long>> passable = new HashMap<>();
-
   /** The indexes of the commands that count, by their numbers. */
   private final Map<Sender, TreeMap<Long, Long>> indexes = new HashMap<>();
 
   /** Records that a sender has got a command that is not urgent. */
   public void proposed(Sender sender, long command) {
     senders.put(command, sender);
-  }
-
-  /**
-   * Records that a sender has got the first command with a key.
-   *
-   * @param isPassable whether commands without a key may pass it, because the keys may be off
-   */
-  public void proposedWithKey(Sender sender, long command, BooleanSupplier isPassable) {
-    senders.put(command, sender);
-    keyed.put(command, isPassable);
   }
 
   /** Records a repeat of a command with a key, which may take effect instead of the first one. */
@@ -75,32 +57,17 @@ public final class SenderOrder {
   private void place(Sender sender, long command, long index) {
     senders.remove(command);
     TreeMap<Long, Long> placed = indexes.computeIfAbsent(sender, any -> new TreeMap<>());
-    TreeMap<Long, Long> waited = passable.computeIfAbsent(sender, any -> new TreeMap<>());
     Map.Entry<Long, Long> own = Map.entry(command, index);
     requireOrder(sender, placed.lowerEntry(command), own);
-    requireOrder(sender, waited.lowerEntry(command), own);
-    requireOrder(sender, own, waited.higherEntry(command));
-    if (isPassable(command)) {
-      placed.tailMap(command).entrySet().forEach(later -> requireOrder(sender, own, later));
-      waited.put(command, index);
-    } else {
-      requireOrder(sender, own, placed.higherEntry(command));
-      placed.put(command, index);
-    }
+    requireOrder(sender, own, placed.higherEntry(command));
+    placed.put(command, index);
   }
 
-  private boolean isPassable(long command) {
-    return keyed.getOrDefault(command, () -> false).getAsBoolean();
-  }
-
-  private void requireOrder(
+  private static void requireOrder(
       Sender sender,
       Map.@Nullable Entry<Long, Long> first,
       Map.@Nullable Entry<Long, Long> second) {
-    if (first != null
-        && second != null
-        && first.getValue() > second.getValue()
-        && (keyed.containsKey(second.getKey()) || !isPassable(first.getKey()))) {
+    if (first != null && second != null && first.getValue() > second.getValue()) {
       throw overtaken(sender, first, second);
     }
   }

@@ -3,7 +3,6 @@ package io.quorate.examples.gray;
 
 import static io.quorate.examples.gray.LocalServers.SMALL;
 
-import io.quorate.Applied;
 import io.quorate.Codec;
 import io.quorate.RaftConfig;
 import io.quorate.RaftListener;
@@ -27,9 +26,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The rows in which one part of an application must not harm another one. */
 final class Bystanders {
-  /** A timeout below the three seconds after which any command passes one that lacks the keys. */
-  private static final Duration BRIEF = Duration.ofMillis(2_500);
-
   private static final int BUSY_GROUPS = 200;
 
   private Bystanders() {}
@@ -58,13 +54,6 @@ final class Bystanders {
         () -> client.propose(Bytes.wrap(new byte[5 << 20]), Await.LIMIT));
   }
 
-  /** Sends a command with a key while the keys are off, because one member has never run. */
-  static Measurement besideKeyedCommand() throws Exception {
-    LocalServers servers = new LocalServers(3).start(2, Bystanders::withKeys);
-    RaftClient<Bytes, Long> client = LocalServers.client(servers.port(0));
-    return standBy(client, BRIEF, () -> client.proposeOnce("key", SMALL));
-  }
-
   private static Measurement standBy(
       RaftClient<Bytes, Long> client, Duration timeout, Supplier<CompletableFuture<?>> harmful) {
     CompletableFuture<?> other = onOtherThread(harmful);
@@ -90,7 +79,7 @@ final class Bystanders {
     Outcomes small = new Outcomes();
     for (int round = 0; round < 3; round++) {
       CompletableFuture<?> unused = node.transferLeadership();
-      small.send(500, 500, () -> client.propose(SMALL, BRIEF.multipliedBy(2)));
+      small.send(500, 500, () -> client.propose(SMALL, Duration.ofSeconds(5)));
     }
     String figures = small.describe();
     return new Measurement(
@@ -138,36 +127,6 @@ final class Bystanders {
       turns.incrementAndGet();
       keepBusy(node, turns);
     });
-  }
-
-  /** Gives another thread a short timeout while a command with a key waits for the last member. */
-  static Measurement besideShortTimeout() throws Exception {
-    LocalServers servers = new LocalServers(3).start(2, Bystanders::withKeys).awaitService();
-    RaftNode<Bytes, Long> node = servers.nodes.get(0);
-    long start = System.nanoTime();
-    CompletableFuture<Applied<Long>> keyed = node.proposeOnce("key", SMALL, Await.LIMIT);
-    CompletableFuture<Applied<Long>> plain = node.propose(SMALL, Await.LIMIT);
-    CompletableFuture<?> unused = onOtherThread(() -> node.propose(SMALL, Duration.ofMillis(200)));
-    Thread.sleep(300);
-    boolean hasWaited = !keyed.isDone();
-    boolean hasPassedEarly = plain.isDone() && !mayPass(start);
-    servers.start(1, Bystanders::withKeys);
-    long index = plain.join().index();
-    boolean mayPass = !hasPassedEarly && mayPass(start);
-    boolean isInOrder = keyed.join().index() < index;
-    return new Measurement(
-        isInOrder ? "in order" : mayPass ? "reversed after 3 s" : "reversed",
-        hasWaited,
-        isInOrder || mayPass);
-  }
-
-  /** A plain command may pass its own thread's command after that has waited for three seconds. */
-  private static boolean mayPass(long start) {
-    return System.nanoTime() - start >= TimeUnit.SECONDS.toNanos(3);
-  }
-
-  private static RaftNode.Builder<Bytes, Long> withKeys(RaftNode.Builder<Bytes, Long> node) {
-    return node.keys(Codec.int64(), Duration.ofHours(1));
   }
 
   private static CompletableFuture<?> onOtherThread(Supplier<CompletableFuture<?>> propose) {

@@ -5,17 +5,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/**
- * A row of the table about bystanders and overload. Each one runs in a process of its own, with the
- * API of preview 4.
- */
+/** A row of the table about bystanders and overload. Each one runs in a process of its own. */
 enum ContentionRow {
   LARGE,
-  KEYS,
   LISTENER,
   SLOW_CALL,
   BULK,
-  ORDER,
   BURST_LEADER,
   BURST_FOLLOWER,
   BURST_CLIENT,
@@ -51,11 +46,9 @@ enum ContentionRow {
   private Measurement measure() throws Exception {
     return switch (this) {
       case LARGE -> Bystanders.besideLargeCommand();
-      case KEYS -> Bystanders.besideKeyedCommand();
       case LISTENER -> Bystanders.besideBlockedListeners();
       case SLOW_CALL -> Bystanders.afterSlowCall();
       case BULK -> Bursts.bulkThroughFollower();
-      case ORDER -> Bystanders.besideShortTimeout();
       case BURST_LEADER, BURST_FOLLOWER, BURST_CLIENT, BURST_TRANSFER -> Bursts.overload(this);
     };
   }

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  *       {@code leader:disk_hung,all:send_slow:short}. The words after the fault are names of
  *       {@link Row.Option}.
  *   <li>{@code gray.contention}: {@code all}, or names of {@link ContentionRow} such as
- *       {@code keys,burst_client}
+ *       {@code large,burst_client}
  *   <li>{@code gray.parallel}: the number of clusters that run at the same time
  *   <li>{@code gray.jars}: a directory with the jars of another release, including those of the
  *       command line and the dependencies. The test then only measures.

@@ -377,12 +377,7 @@ final class CallDispatcher {
     }
     switch (next) {
       case SUCCEED -> succeed(call, response);
-      case FAIL -> {
-        if (call instanceof CommandCall<?> command) {
-          session.onFailure(command, response);
-        }
-        end(call, () -> call.fail(response));
-      }
+      case FAIL -> end(call, () -> call.fail(response));
       case FIND_RESULT -> {
         if (call instanceof CommandCall<?> command) {
           session.onApplied(command);

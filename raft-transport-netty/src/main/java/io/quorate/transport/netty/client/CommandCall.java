@@ -10,7 +10,6 @@ import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.ClientSession;
 import io.quorate.client.RetriedCommand;
 import io.quorate.model.Bytes;
-import io.quorate.text.LegacyPhrases;
 import io.quorate.wire.Fields;
 
 /** A command for the state machine. */
@@ -59,13 +58,6 @@ public final class CommandCall<R> extends ClientCall<Applied<R>> implements Clie
   @Override
   void refuse(String reason) {
     future.completeExceptionally(CommandFailedException.ofRefusal(reason, null));
-  }
-
-  /** Only the oldest command with a key gets the refusals, but they explain the later ones too. */
-  @Override
-  void giveUp(String reason) {
-    boolean isUntold = command.lackedKeys() && !reason.contains(LegacyPhrases.KEYS_OFF);
-    super.giveUp(isUntold ? reason + "; " + LegacyPhrases.KEYS_OFF : reason);
   }
 
   @Override

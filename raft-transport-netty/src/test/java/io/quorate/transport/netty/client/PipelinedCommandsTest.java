@@ -10,19 +10,12 @@ import io.quorate.Codec;
 import io.quorate.CommandFailedException;
 import io.quorate.RaftNode;
 import io.quorate.ReadConsistency;
-import io.quorate.UnavailableException;
-import io.quorate.client.ClientResponse;
-import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.fixtures.Await;
-import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
-import io.quorate.text.LegacyPhrases;
 import io.quorate.transport.netty.RaftClient;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -164,33 +157,7 @@ class PipelinedCommandsTest {
   }
 
   @Test
-  @DisplayName("a command that times out unsent behind another thread's key says that keys are off")
-  void reasonBehindKey() throws Exception {
-    try (ScriptedServers servers = new ScriptedServers();
-        RaftClient<String, String> client = servers.client().build()) {
-      servers.setAll(ScriptedServers.Mode.SLOW);
-      Thread other =
-          new Thread(() -> assertThat(client.proposeOnce("first", "")).isNotDone());
-      other.start();
-      other.join();
-      Bytes refusal =
-          ClientResponse.of(Outcome.TRY_AGAIN, LegacyPhrases.KEYS_OFF).toBytes();
-      Await.until(() -> {
-        servers.all.stream()
-            .map(server -> server.held.poll())
-            .filter(Objects::nonNull)
-            .forEach(held -> held.responder().accept(refusal));
-        return servers.received() > 3;
-      });
-
-      assertThatThrownBy(client.proposeOnce("second", "", Duration.ofMillis(100))::join)
-          .hasCauseInstanceOf(UnavailableException.class)
-          .hasMessageContaining(LegacyPhrases.KEYS_OFF);
-    }
-  }
-
-  @Test
-  @DisplayName("commands with idempotency keys keep their order while the keys are switched on")
+  @DisplayName("commands with idempotency keys keep their order in a new cluster")
   void keys() throws IOException {
     cluster.maxKeys = 1000;
     cluster.start();

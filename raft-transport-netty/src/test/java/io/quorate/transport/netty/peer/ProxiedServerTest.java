@@ -81,7 +81,6 @@ class ProxiedServerTest {
       public void receive(Message message) {
         receiver.receive(message);
       }
-
     });
     return transport;
   }

@@ -75,9 +75,6 @@ public final class KeyedClients<C, R, S extends StateMachine<C, R>> {
         incarnation.node().proposeOnce(Long.toString(key), command);
     requests.track("key " + key, incarnation, future);
     CompletableFuture<?> unused = future.whenComplete((applied, failure) -> {
-      if (failure == null) {
-        senders.onKeysOn(incarnation);
-      }
       if (incarnation.workers().areAlive()) {
         run.violations().check(() -> ended(command, applied, failure));
       }

@@ -56,7 +56,6 @@ public final class RemoteClient<C, R> {
   private final RemoteResults<R> results;
   private final SplittableRandom random;
   private Route route;
-  private boolean hasFoundKeysOff;
 
   /** Random number that chooses the server. */
   private int server;
@@ -101,10 +100,6 @@ public final class RemoteClient<C, R> {
     this.server = random.nextInt();
     this.ordinary = new Lane();
     this.urgent = new Lane();
-  }
-
-  boolean hasFoundKeysOff() {
-    return hasFoundKeysOff;
   }
 
   /** Sends all later attempts this way, and not to any server. */
@@ -292,7 +287,6 @@ public final class RemoteClient<C, R> {
     }
 
     private void retry(@Nullable ClientResponse response) {
-      hasFoundKeysOff |= response != null && ReasonField.in(response) == FailureReason.KEYS_OFF;
       if (session.onRetry(this, response)) {
         server = random.nextInt();
         afterPause(this::send);
@@ -325,10 +319,7 @@ public final class RemoteClient<C, R> {
       }
       switch (retries.onAnswer(response.outcome())) {
         case SUCCEED -> succeed(response);
-        case FAIL, FIND_RESULT -> {
-          session.onFailure(this, response);
-          fail(command.failure(response));
-        }
+        case FAIL, FIND_RESULT -> fail(command.failure(response));
         case RETRY, BACK_OFF -> retry(response);
         case LEAVE_SESSION -> session.onExpired(this);
       }

@@ -11,7 +11,6 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
-import java.util.function.BooleanSupplier;
 
 /** Tells the oracle which commands must keep their order. */
 public final class SenderOrderTracker<C> {
@@ -21,7 +20,6 @@ public final class SenderOrderTracker<C> {
   /** Weak, so that the state of an ended process does not stay in memory. */
   private final Map<Object, Sender> senders = new WeakHashMap<>();
 
-  private final Set<Sender> withKeys = new HashSet<>();
   private final Set<Long> keyed = new HashSet<>();
 
   SenderOrderTracker(Oracle oracle, Codec<C> codec) {
@@ -42,26 +40,19 @@ public final class SenderOrderTracker<C> {
   }
 
   void onKeyed(Incarnation<C, ?, ?> incarnation, NumberedCommand<C> command) {
-    Sender sender = senderOf(incarnation);
-    boolean mayWait = !withKeys.contains(sender);
-    onKeyed(sender, command, () -> mayWait);
+    onKeyed(senderOf(incarnation), command);
   }
 
   void onKeyed(RemoteClient<C, ?> client, NumberedCommand<C> command) {
-    onKeyed(senderOf(client), command, client::hasFoundKeysOff);
+    onKeyed(senderOf(client), command);
   }
 
-  private void onKeyed(Sender sender, NumberedCommand<C> command, BooleanSupplier isPassable) {
+  private void onKeyed(Sender sender, NumberedCommand<C> command) {
     if (!keyed.add(command.number())) {
       oracle.commands().order().repeated(command.number());
     } else if (isOrdered(command.command())) {
-      oracle.commands().order().proposedWithKey(sender, command.number(), isPassable);
+      oracle.commands().order().proposed(sender, command.number());
     }
-  }
-
-  /** Notes that a command with a key has succeeded on this node. */
-  void onKeysOn(Incarnation<C, ?, ?> incarnation) {
-    withKeys.add(senderOf(incarnation));
   }
 
   private Sender senderOf(Incarnation<C, ?, ?> incarnation) {

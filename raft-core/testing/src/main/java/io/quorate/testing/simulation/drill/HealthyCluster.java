@@ -5,7 +5,6 @@ import io.quorate.Applied;
 import io.quorate.RaftStatus;
 import io.quorate.StateMachine;
 import io.quorate.model.ClusterConfiguration;
-import io.quorate.model.EntryKind;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.start.StartMode;
 import io.quorate.testing.invariant.InvariantViolation;
@@ -160,13 +159,6 @@ public final class HealthyCluster<C, R, S extends StateMachine<C, R>> {
   /** Returns whether the time of new entries must follow the right clocks. */
   boolean hasRightClocks() {
     return group.times().isReliable(configuration(), memberIds()::contains);
-  }
-
-  /** Returns whether the leader has written the entry for the keys after this status of it. */
-  boolean haveKeysBegunSince(RaftStatus leader) {
-    return group.oracle().stateOf(leader.self()).disk().entries().stream()
-        .anyMatch(
-            entry -> entry.index() > leader.lastIndex() && entry.kind() == EntryKind.EXTENSION);
   }
 
   private List<NodeId> memberIds() {

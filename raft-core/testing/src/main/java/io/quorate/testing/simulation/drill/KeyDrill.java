@@ -25,9 +25,6 @@ final class KeyDrill<C, R, S extends StateMachine<C, R>> {
   /** Plans draw no negative keys. */
   private static final long KEY = -1;
 
-  /** The keys begin about a second after all members run, and a member may have just joined. */
-  private static final long SWITCH_ON_NANOS = MILLISECONDS.toNanos(1_500);
-
   private final World<C, R, S> world;
   private final HealthyCluster<C, R, S> cluster;
 
@@ -38,36 +35,19 @@ final class KeyDrill<C, R, S extends StateMachine<C, R>> {
 
   void run() {
     cluster.awaitAgreement();
-    // The keys begin only when all members have announced that they support them.
-    if (cluster.configuration().members().stream().allMatch(cluster::runs)) {
-      long graceEnd = world.now() + SWITCH_ON_NANOS;
-      for (Incarnation<C, R, S> member : cluster.members()) {
-        propose(member, KeyedVariant.USUAL, graceEnd);
-        graceEnd = 0;
-      }
-      propose(cluster.leader(), KeyedVariant.OTHER, 0);
-      cluster.awaitAgreement();
+    for (Incarnation<C, R, S> member : cluster.members()) {
+      propose(member, KeyedVariant.USUAL);
     }
+    propose(cluster.leader(), KeyedVariant.OTHER);
+    cluster.awaitAgreement();
   }
 
   /**
-   * Checks that the member decides the key. Each of two delays that the manual names earns it one
-   * more attempt, if the request failed as that delay makes it fail. The clients check whether the
-   * outcome is the right one.
-   *
-   * @param graceEnd time until which the keys may still be off
+   * Checks that the member decides the key. A learner that waits for its source gets one more
+   * attempt. The clients check whether the outcome is the right one.
    */
-  private void propose(Incarnation<C, R, S> member, KeyedVariant variant, long graceEnd) {
-    RaftStatus leader = cluster.leader().node().status();
+  private void propose(Incarnation<C, R, S> member, KeyedVariant variant) {
     Throwable failure = attempt(member, variant);
-    if (failure == null) {
-      return;
-    }
-    if (world.now() < graceEnd && isCausedBySwitch(failure, leader)) {
-      world.say("*** the drill waits for the keys after " + failure.getClass().getSimpleName());
-      world.runFor(graceEnd - world.now());
-      failure = attempt(member, variant);
-    }
     if (isTimeout(failure) && mayWaitForSource(member.node().status())) {
       cluster.awaitAgreement();
       failure = attempt(member, variant);
@@ -75,11 +55,6 @@ final class KeyDrill<C, R, S extends StateMachine<C, R>> {
     if (failure != null) {
       throw violation(member, failure.toString());
     }
-  }
-
-  private boolean isCausedBySwitch(Throwable failure, RaftStatus leaderBefore) {
-    return failure.toString().contains("not switched on yet")
-        || (failure instanceof OutcomeUnknownException && cluster.haveKeysBegunSince(leaderBefore));
   }
 
   private static boolean isTimeout(@Nullable Throwable failure) {

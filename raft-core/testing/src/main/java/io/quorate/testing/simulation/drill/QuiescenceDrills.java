@@ -69,7 +69,7 @@ final class QuiescenceDrills<C, R, S extends StateMachine<C, R>> {
     replaceLostVoters();
     cluster.awaitAgreement();
     new TimerDrill<>(world, group, cluster).run();
-    stayIdle(world.settings().has(RunFeature.IDEMPOTENCY_KEYS));
+    stayIdle();
     if (world.settings().has(RunFeature.BROKEN_LINK)) {
       breakLink();
     }
@@ -100,12 +100,8 @@ final class QuiescenceDrills<C, R, S extends StateMachine<C, R>> {
     }
   }
 
-  /**
-   * Checks that the idle group sends no messages after a while, and keeps its leader.
-   *
-   * @param mayKeysBegin whether the check is repeated if the entry for the keys wakes the group
-   */
-  private void stayIdle(boolean mayKeysBegin) {
+  /** Checks that the idle group sends no messages after a while, and keeps its leader. */
+  private void stayIdle() {
     cluster.awaitAgreement();
     awaitQuiescence();
     RaftStatus before = cluster.leader().node().status();
@@ -120,12 +116,9 @@ final class QuiescenceDrills<C, R, S extends StateMachine<C, R>> {
       }
       return;
     }
-    if (!mayKeysBegin || !cluster.haveKeysBegunSince(before)) {
-      throw new InvariantViolation(
-          Property.RESOURCES,
-          "a quiescent group has sent " + (sentWithoutNotices() - sent) + " messages");
-    }
-    stayIdle(false);
+    throw new InvariantViolation(
+        Property.RESOURCES,
+        "a quiescent group has sent " + (sentWithoutNotices() - sent) + " messages");
   }
 
   /**

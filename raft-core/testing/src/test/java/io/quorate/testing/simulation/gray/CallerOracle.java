@@ -4,7 +4,6 @@ package io.quorate.testing.simulation.gray;
 import io.quorate.testing.simulation.gray.CallerHistory.Call;
 import io.quorate.testing.simulation.gray.CallerPlan.Event;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** What a correct caller may expect, whatever its timeout, its distance and its threads. */
@@ -15,9 +14,6 @@ enum CallerOracle {
   NO_TRACE,
   /** Calls that follow each other take effect in that order. */
   IN_ORDER;
-
-  /** Longest wait of a plain command behind those whose keys are off. */
-  static final long KEY_WAIT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   Verdict judge(CallerHistory run) {
     return switch (this) {
@@ -33,10 +29,10 @@ enum CallerOracle {
   }
 
   private static Verdict nothingFails(CallerHistory run) {
-    // The wait behind commands with keys must fail no other command.
-    boolean servesPlain = run.plan().event() == Event.LATE_MEMBER && hasTimeFor(5, run);
-    Stream<Call> ofVeteran = run.veteran().stream()
-        .filter(call -> call.end() < run.begin() || (servesPlain && !call.hasKey()));
+    // The others are a quorum without the late member.
+    boolean isServed = run.plan().event() == Event.LATE_MEMBER && hasTimeFor(5, run);
+    Stream<Call> ofVeteran =
+        run.veteran().stream().filter(call -> call.end() < run.begin() || isServed);
     return Stream.concat(ofVeteran, run.newcomer().stream())
         .filter(call -> !call.hasSucceeded())
         .findFirst()
@@ -67,28 +63,15 @@ enum CallerOracle {
   }
 
   private static Verdict inOrder(CallerHistory run) {
-    return inOrder(run.veteran(), keyWaitEnd(run)).and(inOrder(run.newcomer(), Long.MAX_VALUE));
+    return inOrder(run.veteran()).and(inOrder(run.newcomer()));
   }
 
-  /** Returns the earliest time at which a plain command may pass one that waits for the keys. */
-  private static long keyWaitEnd(CallerHistory run) {
-    Event event = run.plan().event();
-    long timeout = run.plan().profile().timeout().toNanos();
-    if (event != Event.LATE_MEMBER && (event != Event.FIRST_START || timeout >= KEY_WAIT_NANOS)) {
-      return Long.MAX_VALUE;
-    }
-    long firstWait =
-        run.veteran().stream().filter(Call::hasKey).mapToLong(Call::at).min().orElse(0);
-    return firstWait + Math.min(KEY_WAIT_NANOS, timeout / 3);
-  }
-
-  private static Verdict inOrder(List<Call> calls, long keyWaitEnd) {
+  private static Verdict inOrder(List<Call> calls) {
     List<Call> applied = calls.stream().filter(Call::hasSucceeded).toList();
     for (int i = 0; i < applied.size(); i++) {
       Call first = applied.get(i);
       for (Call later : applied.subList(i + 1, applied.size())) {
-        boolean mayPass = first.hasKey() && !later.hasKey() && later.end() >= keyWaitEnd;
-        if (later.index() <= first.index() && !mayPass) {
+        if (later.index() <= first.index()) {
           return Verdict.failed(later.at(), first + ", but behind it " + later);
         }
       }

@@ -23,7 +23,7 @@ record CallerPlan(
   enum Event {
     /** The caller begins together with the servers. */
     FIRST_START,
-    /** The third server joins a new cluster late, so the idempotency keys are off until then. */
+    /** The third server joins a new cluster late. */
     LATE_MEMBER,
     /** The caller's server is down, and then needs half as long for its replay. */
     RESTART,

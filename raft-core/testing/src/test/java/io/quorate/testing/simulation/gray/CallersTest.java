@@ -66,14 +66,13 @@ class CallersTest {
   }
 
   @Test
-  @DisplayName("a client learns that the keys are on, although its oldest commands keep timing out")
+  @DisplayName("commands with keys succeed while a member of a new cluster is missing")
   void queueOfKeys() {
     play(Entrance.CLIENT_OF_LEADER, distant(700, 100, 1), STREAM, Event.LATE_MEMBER, 1_500);
   }
 
   @Test
-  @DisplayName(
-      "a short timeout survives the wait behind keys, and each oracle rejects a spoiled run")
+  @DisplayName("a short timeout succeeds behind keys, and each oracle rejects a spoiled run")
   void shortTimeoutBehindKeys() {
     CallerHistory real =
         play(Entrance.CLIENT_OF_LEADER, distant(700, 50, 2), STREAM, Event.LATE_MEMBER, 1_500);

@@ -35,7 +35,7 @@ enum ContentionOracle {
     long usual = run.of(Role.BEFORE).mapToLong(Command::nanos).max().orElseThrow();
     return switch (this) {
       case CAUSE_AROSE -> causeArose(run);
-      case UNHARMED -> succeedWithin(usual + HARMLESS_NANOS, keyWaitEnd(run), run, Role.BYSTANDER);
+      case UNHARMED -> succeedWithin(usual + HARMLESS_NANOS, run, Role.BYSTANDER);
       case FAIR_TURNS -> {
         long limit = MAX_ROUNDS * (round(run) + ContentionRun.SLOW_CALL_NANOS);
         yield succeedWithin(limit, run, Role.BYSTANDER).and(succeedWithin(limit, run, Role.BUSY));
@@ -51,8 +51,7 @@ enum ContentionOracle {
   private boolean concerns(ContentionPlan plan) {
     Cause cause = plan.cause();
     return switch (this) {
-      case CAUSE_AROSE ->
-        plan.transfer() != null || cause == Cause.LARGE_COMMAND || cause == Cause.KEYS_OFF;
+      case CAUSE_AROSE -> plan.transfer() != null || cause == Cause.LARGE_COMMAND;
       case UNHARMED -> cause != Cause.BURST && cause != Cause.SLOW_CALL;
       case FAIR_TURNS, QUIET_AHEAD -> cause == Cause.SLOW_CALL;
       case CAPACITY_USED, SAFE_REFUSALS ->
@@ -75,23 +74,10 @@ enum ContentionOracle {
     return run.plan().amount() * ContentionRun.BUSY_CALL_NANOS;
   }
 
-  /** Returns the time until which a bystander may wait behind commands with keys, or 0. */
-  private static long keyWaitEnd(Contention run) {
-    return run.plan().cause() == Cause.KEYS_OFF
-        ? run.of(Role.CAUSE).mapToLong(Command::at).min().orElseThrow()
-            + CallerOracle.KEY_WAIT_NANOS
-        : 0;
-  }
-
   private static Verdict succeedWithin(long limit, Contention run, Role role) {
-    return succeedWithin(limit, 0, run, role);
-  }
-
-  private static Verdict succeedWithin(long limit, long countedFrom, Contention run, Role role) {
     long all = run.of(role).count();
     List<Command> harmed = run.of(role)
-        .filter(command -> !command.hasSucceeded()
-            || command.nanos() > limit + Math.max(0, countedFrom - command.at()))
+        .filter(command -> !command.hasSucceeded() || command.nanos() > limit)
         .toList();
     if (harmed.isEmpty()) {
       return all > 0 ? Verdict.HELD : Verdict.failed(run.end(), "no command had the role " + role);

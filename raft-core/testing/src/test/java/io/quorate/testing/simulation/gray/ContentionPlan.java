@@ -35,8 +35,6 @@ record ContentionPlan(
     BURST,
     /** A command of so many KiB, which fits into the server's memory only while nothing waits. */
     LARGE_COMMAND,
-    /** So many commands with idempotency keys, which are not switched on. */
-    KEYS_OFF,
     /** All listeners block, while the bystander sends so many commands at a time. */
     SLOW_LISTENER,
     /** One slow command of the bystander's quiet group, beside so many busy groups. */
@@ -81,8 +79,6 @@ record ContentionPlan(
       case LARGE_COMMAND ->
         new ContentionPlan(
             seed, cause, any, between(random, 256, 1024), between(random, 3, 10), null);
-      case KEYS_OFF ->
-        new ContentionPlan(seed, cause, any, between(random, 1, 20), between(random, 3, 10), null);
       case SLOW_LISTENER ->
         new ContentionPlan(
             seed,
@@ -106,7 +102,7 @@ record ContentionPlan(
       case SLOW_CALL -> new GrayPlan.Shape(1, amount + 1, GrayPlan.Leaders.TOGETHER);
       // Only a server for several groups has a shared budget.
       case LARGE_COMMAND -> new GrayPlan.Shape(3, 2, GrayPlan.Leaders.TOGETHER);
-      case BURST, KEYS_OFF, SLOW_LISTENER ->
+      case BURST, SLOW_LISTENER ->
         new GrayPlan.Shape(3, seed % 4 == 0 ? 2 : 1, GrayPlan.Leaders.TOGETHER);
     };
   }
@@ -119,7 +115,7 @@ record ContentionPlan(
             ? 1024L * amount * (entrance.isRemote() ? 9 : 5)
             : usual.memoryBytes(),
         cause == Cause.SLOW_CALL ? 1 : usual.applyThreads(),
-        cause == Cause.KEYS_OFF ? GrayServer.Keys.STAY_OFF : usual.keys(),
+        usual.keys(),
         usual.sync());
   }
 

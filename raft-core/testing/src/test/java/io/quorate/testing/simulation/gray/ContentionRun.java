@@ -5,7 +5,6 @@ import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
 import io.quorate.message.Message;
 import io.quorate.model.Bytes;
-import io.quorate.session.KeyedCommand;
 import io.quorate.testing.simulation.gray.Contention.Backlog;
 import io.quorate.testing.simulation.gray.Contention.Command;
 import io.quorate.testing.simulation.gray.Contention.Role;
@@ -72,7 +71,6 @@ final class ContentionRun implements SimulatedNetwork.Observer {
       switch (plan.cause()) {
         case BURST -> burst();
         case LARGE_COMMAND -> largeCommand();
-        case KEYS_OFF -> keysOff();
         case SLOW_LISTENER -> slowListener();
         case SLOW_CALL -> slowCall();
       }
@@ -142,21 +140,6 @@ final class ContentionRun implements SimulatedNetwork.Observer {
     begin();
     Bytes large = GrayServer.command(1024 * plan.amount(), 0);
     onOtherThread(() -> send(Role.CAUSE, large, Duration.ofSeconds(plan.seconds())));
-    standBy();
-  }
-
-  private void keysOff() {
-    begin();
-    Duration timeout = Duration.ofSeconds(plan.seconds());
-    for (int i = 0; i < plan.amount(); i++) {
-      String key = "key " + i;
-      Runnable keyed = () -> track(
-          Role.CAUSE,
-          plan.entrance().isRemote()
-              ? client.propose(KeyedCommand.of(key, SMALL), timeout)
-              : node(0).proposeOnce(key, SMALL, timeout));
-      cluster.time().at(now() + random.nextLong(millis(1_000)), () -> onOtherThread(keyed));
-    }
     standBy();
   }
 

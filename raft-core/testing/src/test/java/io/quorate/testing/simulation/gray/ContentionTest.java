@@ -71,15 +71,6 @@ class ContentionTest {
   }
 
   @Test
-  @DisplayName("a command that waits for the keys delays other threads only at first")
-  void keysOff() {
-    Contention real = play(Cause.KEYS_OFF, Entrance.FOLLOWER, 2, 5, null);
-
-    assertThat(real.of(Role.CAUSE)).hasSize(2).noneMatch(Command::hasSucceeded);
-    assertTellsApart(ContentionOracle.UNHARMED, real, Role.BYSTANDER, ContentionTest::late);
-  }
-
-  @Test
   @DisplayName("blocked listeners delay no command of a remote client during a transfer")
   void slowListener() {
     Contention real = play(

@@ -72,11 +72,8 @@ final class GrayServer implements AutoCloseable {
     UNUSED,
     USED,
 
-    /** The group is bootstrapped, so it serves before the last member lets the keys come on. */
-    LATE,
-
-    /** The servers want them, but never learn that the others support them. */
-    STAY_OFF
+    /** The group is bootstrapped, so it serves before the last member runs. */
+    LATE
   }
 
   /** Name of a watch whose condition never holds. */
