@@ -26,7 +26,5 @@ public enum FailureReason {
   /** The group has no room for a further idempotency key. */
   KEYS_FULL,
   /** The request needs the group of the structures. */
-  NOT_STRUCTURES,
-  /** Only a later release knows the request. */
-  UNKNOWN_REQUEST
+  NOT_STRUCTURES
 }

@@ -9,7 +9,6 @@ import io.quorate.model.EntryId;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.session.SessionCommand;
-import io.quorate.text.LegacyPhrases;
 import io.quorate.wire.Envelope;
 import io.quorate.wire.Fields;
 import io.quorate.wire.WireReader;
@@ -286,24 +285,7 @@ public record ClientRequest(GroupId group, long timeoutMillis, Action action, Fi
    * @throws IllegalArgumentException if these bytes contain no request, or one of a later release
    */
   public static ClientRequest fromBytes(Bytes bytes) {
-    return of(open(bytes));
-  }
-
-  /**
-   * Returns the envelope of a request.
-   *
-   * @throws IllegalArgumentException if it is damaged, or if it needs a later release
-   */
-  public static Envelope open(Bytes bytes) {
-    return Envelope.open(bytes, SUBJECT, KNOWN_FIELDS);
-  }
-
-  /**
-   * Returns the request in an envelope.
-   *
-   * @throws IllegalArgumentException if it contains no request, or one of a later release
-   */
-  public static ClientRequest of(Envelope envelope) {
+    Envelope envelope = Envelope.open(bytes, SUBJECT, KNOWN_FIELDS);
     WireReader in = new WireReader(envelope.content(), SUBJECT);
     return new ClientRequest(
         new GroupId(in.getLong()), in.getInt(), readAction(in), envelope.fields());
@@ -353,8 +335,8 @@ public record ClientRequest(GroupId group, long timeoutMillis, Action action, Fi
       case 20 -> new ListLocks(in.getBoolean(), in.getText());
       case 21 -> new ReleaseLock(in.getText(), in.getLong());
       default ->
-        throw new IllegalArgumentException("the kind " + kind + " " + LegacyPhrases.UNKNOWN_REQUEST
-            + ": upgrade the servers first");
+        throw new IllegalArgumentException(
+            "the kind " + kind + " of request is unknown: upgrade the servers first");
     };
   }
 }

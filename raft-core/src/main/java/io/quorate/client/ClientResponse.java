@@ -84,16 +84,7 @@ public record ClientResponse(Outcome outcome, long index, long term, Bytes conte
 
   /** Returns the response as bytes. */
   public Bytes toBytes() {
-    return toBytes(fields);
-  }
-
-  /** Returns the response as bytes that the sender of this request can read. */
-  public Bytes toBytesFor(Envelope request) {
-    return toBytes(request.isExtended() ? fields : Fields.NONE);
-  }
-
-  private Bytes toBytes(Fields sent) {
-    Bytes head = sent.isEmpty() ? Bytes.EMPTY : Envelope.head(sent);
+    Bytes head = fields.isEmpty() ? Bytes.EMPTY : Envelope.head(fields);
     byte[] bytes = new byte[head.size() + HEADER_BYTES + content.size()];
     head.copyTo(bytes, 0);
     bytes[head.size()] = (byte) outcome.code;

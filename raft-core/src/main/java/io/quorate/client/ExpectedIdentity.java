@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.client;
 
-import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.model.GroupId;
 import io.quorate.wire.Fields;
 import java.util.Collection;
@@ -28,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class ExpectedIdentity<A> {
   /** What a response says about its server. */
   public enum Origin {
-    /** The server belongs to the group, or its release cannot tell. */
+    /** The server belongs to the group, or has had no reason to name its identity. */
     OWN,
     /** The server has no identity yet, although the group has one. Its members mean nothing. */
     NEW,
@@ -51,16 +50,10 @@ public final class ExpectedIdentity<A> {
 
   private Fields lastSum = Fields.NONE;
 
-  /** A given server cannot name an identity, so the client has to trust the members it names. */
-  private boolean hasEarlierRelease;
-
   /** The identity on which a majority has agreed in each survey since a time, or null. */
   private @Nullable GroupIdentity candidate;
 
   private long candidateSince;
-
-  /** What the given addresses have named while the client has had no identity. */
-  private final Map<A, GroupIdentity> firstNamed = new HashMap<>();
 
   /**
    * Creates the state of a client that knows no identity.
@@ -131,7 +124,7 @@ public final class ExpectedIdentity<A> {
 
   /** Returns whether calls may go to this address, because the client can judge its server. */
   public boolean canCall(A address) {
-    return identity.isKnown() || hasEarlierRelease || given.contains(address);
+    return identity.isKnown() || given.contains(address);
   }
 
   /**
@@ -142,21 +135,12 @@ public final class ExpectedIdentity<A> {
   public Origin onResponse(A address, ClientRequest request, ClientResponse response) {
     GroupIdentity named = IdentityFields.namedIn(response);
     if (named == null) {
-      hasEarlierRelease |= request.action() instanceof ClientRequest.Status
-          && response.outcome() == Outcome.DONE
-          && given.contains(address);
-      return isDemanded() && IdentityFields.isRefusedDemand(response)
-          ? Origin.STRANGER
-          : Origin.OWN;
+      return Origin.OWN;
     }
     if (!identity.isKnown() && given.contains(address)) {
-      firstNamed.put(address, named);
-      // A client that has worked with an earlier release must not follow one upgraded stranger.
-      if (!hasEarlierRelease || named.equals(majority(firstNamed, given.size(), any -> true))) {
-        learn(named);
-      }
+      learn(named);
     }
-    if (named.equals(identity) || (!identity.isKnown() && hasEarlierRelease)) {
+    if (named.equals(identity)) {
       return Origin.OWN;
     }
     return named.isKnown() ? Origin.STRANGER : Origin.NEW;

@@ -7,7 +7,6 @@ import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
-import io.quorate.text.LegacyPhrases;
 import io.quorate.wire.ClientFieldNumbers;
 import io.quorate.wire.Fields;
 import io.quorate.wire.WireReader;
@@ -21,11 +20,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A server names its identity only if the request has such a field: in each status, and in any
  * other response if the request has not expected this identity. So the responses to commands stay
- * small, and a status without an identity comes from an earlier release.
+ * small.
  *
  * <p>A server without an identity says so, and shows only its status to a client that expects one.
- * An identity from a setting travels in a required field, so that earlier releases refuse the
- * request before they act.
+ * An identity from a setting travels in a required field, which every request must satisfy.
  */
 public final class IdentityFields {
   /** In a request, the expected identity, or nothing for any. In a response, that of the server. */
@@ -40,7 +38,7 @@ public final class IdentityFields {
   /** In a refusal, the id of a server that does not run the group. */
   private static final int WITHOUT_GROUP = ClientFieldNumbers.SERVER_WITHOUT_GROUP;
 
-  /** An expected identity and its group. Earlier releases refuse such a request. */
+  /** An expected identity and its group. */
   static final int DEMANDED = ClientFieldNumbers.DEMANDED_IDENTITY;
 
   /** The fields of a request that any server may carry out, and that asks for its identity. */
@@ -48,7 +46,7 @@ public final class IdentityFields {
 
   private IdentityFields() {}
 
-  /** Returns the fields of a request for servers with this identity, or of an earlier release. */
+  /** Returns the fields of a request for servers with this identity. */
   public static Fields expecting(GroupIdentity identity) {
     return Fields.NONE.with(IDENTITY, identity.bytes());
   }
@@ -125,12 +123,6 @@ public final class IdentityFields {
     return named == null ? null : new GroupIdentity(named);
   }
 
-  /** Returns whether an earlier release has refused a request because it demands an identity. */
-  public static boolean isRefusedDemand(ClientResponse response) {
-    return response.outcome() == Outcome.REFUSED
-        && LegacyPhrases.refusesField(response.content().toUtf8(), DEMANDED);
-  }
-
   /** Returns the refusal of a server that has had the expected identity. */
   public static ClientResponse stating(FormerMembership former, ClientResponse refusal) {
     return refusal.withField(FORMER, former.toBytes());
@@ -170,7 +162,7 @@ public final class IdentityFields {
   }
 
   /**
-   * Returns the identities of the groups in a page. An earlier release names none.
+   * Returns the identities of the groups in a page.
    *
    * @throws IllegalArgumentException if the field is damaged
    */

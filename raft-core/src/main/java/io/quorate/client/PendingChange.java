@@ -13,7 +13,7 @@ import java.util.TreeMap;
 
 /**
  * A membership change that a leader carries out. It travels in an optional field beside an
- * {@link OverviewPage}, because earlier tools would take a finding for a problem.
+ * {@link OverviewPage}, because it is no problem, as a finding would be.
  *
  * @param description the steps of the change, in words
  * @param term term of the leader
@@ -52,7 +52,7 @@ public record PendingChange(String description, long term, long lastIndex, List<
   }
 
   /**
-   * Returns the changes of the groups in a page. An earlier release names none.
+   * Returns the changes of the groups in a page.
    *
    * @throws IllegalArgumentException if the field is damaged
    */

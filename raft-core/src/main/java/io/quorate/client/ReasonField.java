@@ -4,7 +4,6 @@ package io.quorate.client;
 import io.quorate.FailureReason;
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.model.Bytes;
-import io.quorate.text.LegacyPhrases;
 import io.quorate.wire.ClientFieldNumbers;
 import io.quorate.wire.Fields;
 import java.nio.ByteBuffer;
@@ -13,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The field with the reason for a refusal: its code (1), and the milliseconds before which a retry
- * is in vain (8). An answer without the field is judged by the {@link LegacyPhrases}.
+ * is in vain (8).
  */
 public final class ReasonField {
   private static final int NUMBER = ClientFieldNumbers.REASON;
@@ -27,8 +26,7 @@ public final class ReasonField {
       FailureReason.NO_ROOM_FOR_SIZE,
       FailureReason.KEYS_OFF,
       FailureReason.KEYS_FULL,
-      FailureReason.NOT_STRUCTURES,
-      FailureReason.UNKNOWN_REQUEST);
+      FailureReason.NOT_STRUCTURES);
 
   private ReasonField() {}
 
@@ -51,7 +49,7 @@ public final class ReasonField {
   public static FailureReason in(ClientResponse response) {
     Bytes value = valueIn(response);
     if (value == null) {
-      return byPhrase(response.content().toUtf8());
+      return FailureReason.OTHER;
     }
     int code = Byte.toUnsignedInt(value.asByteBuffer().get());
     return code < CODES.size() ? CODES.get(code) : FailureReason.OTHER;
@@ -60,28 +58,11 @@ public final class ReasonField {
   /** Returns the milliseconds before which a retry is in vain, or 0. */
   static long millisIn(ClientResponse response) {
     Bytes value = valueIn(response);
-    return value == null
-        ? LegacyPhrases.millisUntilRoomIn(response.content().toUtf8())
-        : value.getLong(1);
+    return value == null ? 0 : value.getLong(1);
   }
 
   private static @Nullable Bytes valueIn(ClientResponse response) {
     Bytes value = response.fields().get(NUMBER);
     return value == null || value.size() < BYTES ? null : value;
-  }
-
-  private static FailureReason byPhrase(String text) {
-    if (text.equals(LegacyPhrases.KEYS_OFF)) {
-      return FailureReason.KEYS_OFF;
-    } else if (text.endsWith(LegacyPhrases.KEYS_FULL)) {
-      return FailureReason.KEYS_FULL;
-    } else if (text.contains(LegacyPhrases.TOO_LARGE)) {
-      return FailureReason.TOO_LARGE;
-    } else if (text.contains(LegacyPhrases.NOT_STRUCTURES)) {
-      return FailureReason.NOT_STRUCTURES;
-    }
-    return text.contains(LegacyPhrases.UNKNOWN_REQUEST)
-        ? FailureReason.UNKNOWN_REQUEST
-        : FailureReason.OTHER;
   }
 }

@@ -16,7 +16,7 @@ public final class ReleaseField {
     return page.withField(FIELD, Bytes.utf8(Release.NAME));
   }
 
-  /** Returns the name, which servers up to preview 6 do not send. */
+  /** Returns the name, if the page has one. */
   public static Optional<String> of(ClientResponse page) {
     return Optional.ofNullable(page.fields().get(FIELD)).map(Bytes::toUtf8);
   }

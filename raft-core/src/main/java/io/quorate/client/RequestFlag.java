@@ -26,8 +26,8 @@ public enum RequestFlag {
   UNCONFIRMED_BACKUP(ClientFieldNumbers.UNCONFIRMED_BACKUP),
 
   /**
-   * The client takes the finding {@code degraded}, for which the CLI of preview 6 or earlier would
-   * exit with 1. A server that ignores this has no such finding.
+   * The client takes the finding {@code degraded}, which a server of preview 9 otherwise leaves
+   * out.
    */
   ADVISORIES(ClientFieldNumbers.ADVISORIES);
 

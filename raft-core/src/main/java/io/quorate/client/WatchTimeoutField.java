@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class WatchTimeoutField {
   static final int NUMBER = ClientFieldNumbers.WATCH_TIMEOUT;
 
-  /** Longest wait. Up to preview 6, a server waits at most for the timeout of the request. */
+  /** Longest wait. */
   public static final int MAX_MILLIS = 60_000;
 
   private WatchTimeoutField() {}

@@ -8,7 +8,6 @@ import static io.quorate.text.FindingKind.Trait.NAMES_GROUP;
 import static io.quorate.text.FindingKind.Trait.OF_A_START;
 import static io.quorate.text.FindingKind.Trait.OF_CLI;
 import static io.quorate.text.FindingKind.Trait.ONE_REASON;
-import static io.quorate.text.FindingKind.Trait.ON_REQUEST;
 
 import java.util.Map;
 import java.util.Set;
@@ -37,7 +36,7 @@ public enum FindingKind {
   BACKLOG("backlog", NAMES_GROUP, EXPLAINS_TIMEOUTS),
   NO_COMMIT("no-commit", GRAVE, NAMES_GROUP, EXPLAINS_TIMEOUTS),
   NOT_SERVING("not-serving", NAMES_GROUP, EXPLAINS_TIMEOUTS),
-  DEGRADED("degraded", ADVISORY, ON_REQUEST),
+  DEGRADED("degraded", ADVISORY),
   LEADER_SERVICE("leader-service", NAMES_GROUP),
   SNAPSHOT_FAILED("snapshot-failed", NAMES_GROUP),
   UNDECIDED_COMMAND("undecided-command", GRAVE, NAMES_GROUP, EXPLAINS_TIMEOUTS),
@@ -73,12 +72,6 @@ public enum FindingKind {
 
     /** The cluster still counts as healthy, so the CLI exits with 0. */
     ADVISORY,
-
-    /** No client gets the finding, because earlier CLIs would exit with 1 for it. */
-    LOCAL,
-
-    /** Only a client that asks for advisories gets the finding, for the same reason. */
-    ON_REQUEST,
 
     /** Only the CLI and its web UI make the finding, so it has no meter. */
     OF_CLI,

@@ -1,20 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.text;
 
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The phrases that earlier releases send, store or look for, and that transports of users send.
- * None may change, which {@code LegacyPhrasesTest} guards. Code decides by a reason, and looks for
- * one of these phrases only if the sender has given none.
+ * The phrases that preview 9 sends or looks for, that sessions store, and that transports of users
+ * send. None may change, which {@code LegacyPhrasesTest} guards. Where a response has a reason,
+ * code decides by that.
  */
 public final class LegacyPhrases {
-  /** The whole refusal of a command with a key before the keys are on. */
-  public static final String KEYS_OFF = "the idempotency keys are not switched on yet: that needs a"
-      + " leader that has called RaftNode.Builder.keys, and all members must run, with a release, a"
-      + " transport and a storage that support keys";
-
   /** The end of the refusal of a key that has no room. Sessions store it. */
   public static final String KEYS_FULL =
       "the cluster keeps as many idempotency keys as it may: try again later, or raise maxKeys";
@@ -28,17 +22,8 @@ public final class LegacyPhrases {
   /** The beginning of the failure of a command in the log, which clients do not repeat. */
   public static final String NOT_APPLIED = "the state machine could not apply the command: ";
 
-  /** A part of the refusal of a command that exceeds the limit of a node. */
-  public static final String TOO_LARGE = "maxCommandBytes";
-
-  /** A part of the refusal to list the locks of another group. */
-  public static final String NOT_STRUCTURES = "is not that of the structures";
-
   /** What precedes "query" or "watch" in the refusal of a name that a node does not serve. */
   public static final String UNKNOWN_NAME = "the servers have no ";
-
-  /** A part of the refusal of a request that only later releases know. */
-  public static final String UNKNOWN_REQUEST = "of request is unknown";
 
   /** What precedes a kind, such as "question", that only later releases of the structures know. */
   public static final String UNKNOWN_KIND = "raft-structures does not know the ";
@@ -75,7 +60,7 @@ public final class LegacyPhrases {
   /** The end of the finding about a silent server if it quotes a transport's reason. */
   public static final String AFTER_LINK_REASON = ").";
 
-  /** The advice about a server that is down, and up to preview 5 about any silent one. */
+  /** The advice about a server that is down. */
   public static final String START_SERVER = "Start it, or check its network.";
 
   /** The advice about a silent server that may run. */
@@ -83,11 +68,6 @@ public final class LegacyPhrases {
 
   /** The beginning of the advice about a failed command that waits for other servers. */
   public static final String START_OTHERS = "Start the missing servers.";
-
-  /** The beginning of the finding about a table of keys that still has room. */
-  public static final String KEYS_NEARLY_FULL = "At least ";
-
-  private static final Pattern ROOM_IN = Pattern.compile("a key ends in (\\d{1,15}) ms, but now ");
 
   private static final Pattern REFUSAL = Pattern.compile("(?<![Cc]onnection )" + HANDSHAKE_REFUSED);
 
@@ -106,16 +86,5 @@ public final class LegacyPhrases {
   /** Returns the refusal of a key that has room after this time. */
   public static String keysFullFor(long millis) {
     return "a key ends in " + millis + " ms, but now " + KEYS_FULL;
-  }
-
-  /** Returns the milliseconds in a text from {@link #keysFullFor}, or 0 if it has none. */
-  public static long millisUntilRoomIn(String refusal) {
-    Matcher matcher = ROOM_IN.matcher(refusal);
-    return matcher.find() ? Long.parseLong(matcher.group(1)) : 0;
-  }
-
-  /** Returns whether an earlier release has refused a request for this required field. */
-  public static boolean refusesField(String refusal, int field) {
-    return refusal.startsWith("the request of a client has the required field " + field + ",");
   }
 }

@@ -4,18 +4,13 @@ package io.quorate.wire;
 /**
  * The numbers of all {@link Fields} in the requests of clients and in their responses. Both share
  * one range, so that a number has one meaning. A released number never changes and is never used
- * again. Each comment names the class that has the format.
+ * again, such as 23 and 42. Each comment names the class that has the format.
  */
 public final class ClientFieldNumbers {
   // RequestFlag, in requests
   public static final int SKIP_CHECKS = 20;
   public static final int NAMED_BACKUP_SERVER = 21;
   public static final int UNCONFIRMED_BACKUP = 22;
-
-  // LegacyClientField, in requests
-  public static final int LEGACY_CLIENT = 23;
-
-  // RequestFlag, in requests
   public static final int ADVISORIES = 24;
 
   // IdentityFields, in requests and responses
@@ -37,8 +32,6 @@ public final class ClientFieldNumbers {
 
   // ReasonField, in responses
   public static final int REASON = 41;
-
-  // Preview 9 sends 42 in responses, which nothing reads.
 
   // IdempotencyKeyField, required in requests
   public static final int IDEMPOTENCY_KEY = Fields.FIRST_REQUIRED;

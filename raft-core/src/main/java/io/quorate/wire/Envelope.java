@@ -13,13 +13,9 @@ import java.nio.ByteBuffer;
  *   extended form  0xFF  fields  content
  * </pre>
  *
- * <p>No content begins with 0xFF, so a reader takes both forms. Peers with version 1 of the
- * protocol read only the plain form. So a sender uses the extended form only if it knows that the
- * receiver reads it.
- *
- * @param isExtended whether the sender has used the extended form, and so reads it too
+ * <p>No content begins with 0xFF, so a reader takes both forms.
  */
-public record Envelope(boolean isExtended, Fields fields, Bytes content) {
+public record Envelope(Fields fields, Bytes content) {
   private static final byte MARK = (byte) 0xFF;
 
   /** Returns the bytes that precede the content in the extended form. */
@@ -53,12 +49,12 @@ public record Envelope(boolean isExtended, Fields fields, Bytes content) {
   public static Envelope open(Bytes bytes, String subject, int... known) {
     int start = startWithoutFields(bytes);
     if (start >= 0) {
-      return new Envelope(start > 0, Fields.NONE, start > 0 ? bytes.from(start) : bytes);
+      return new Envelope(Fields.NONE, start > 0 ? bytes.from(start) : bytes);
     }
     WireReader in = new WireReader(bytes.from(1), subject);
     Fields fields = Fields.read(in);
     fields.requireKnown(subject, known);
-    return new Envelope(true, fields, in.getRest());
+    return new Envelope(fields, in.getRest());
   }
 
   /**

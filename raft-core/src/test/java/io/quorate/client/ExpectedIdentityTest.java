@@ -8,7 +8,6 @@ import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.ExpectedIdentity.Origin;
 import io.quorate.model.ClusterNumber;
 import io.quorate.model.GroupId;
-import io.quorate.wire.Envelope;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +62,7 @@ class ExpectedIdentityTest {
   }
 
   @Test
-  void aNewServerDoesNotPassForAnEarlierRelease() {
+  void aNewServerDoesNotVouchForItsMembers() {
     status("a", NONE);
     assertThat(acts("member", TWIN)).isFalse();
     status("a", OLD);
@@ -71,19 +70,6 @@ class ExpectedIdentityTest {
     assertThat(acts("b", NONE)).isFalse();
     assertThat(IdentityFields.admits(request("b", new ClientRequest.Status()), NONE))
         .isTrue();
-  }
-
-  @Test
-  void followsAnUpgradeAndARollback() {
-    assertThat(status("a", null)).isEqualTo(Origin.OWN);
-    assertThat(acts("member", OLD)).isTrue();
-    assertThat(status("member", OLD)).isEqualTo(Origin.OWN);
-    status("c", TWIN);
-    status("b", OLD);
-    assertThat(expected.identity()).isEqualTo(NONE);
-    status("a", OLD);
-    assertThat(status("member", TWIN)).isEqualTo(Origin.STRANGER);
-    assertThat(status("a", null)).isEqualTo(Origin.OWN);
   }
 
   @Test
@@ -132,7 +118,7 @@ class ExpectedIdentityTest {
   }
 
   @Test
-  void aDemandedIdentityStaysAndExcludesEarlierReleases() {
+  void aDemandedIdentityStays() {
     loopback.addAll(List.of("a", "b"));
     expected.demand(GroupIdentity.parse(OLD.toString()), GroupId.FIRST);
     assertThat(status("a", TWIN)).isEqualTo(Origin.STRANGER);
@@ -141,11 +127,6 @@ class ExpectedIdentityTest {
 
     ClientRequest request = request("a", new ClientRequest.Status());
     assertThat(IdentityFields.admits(request, NONE)).isFalse();
-    assertThatThrownBy(
-            () -> Envelope.open(request.toBytes(), "the request of a client", 1_000, 1_001))
-        .extracting(e -> ClientResponse.of(Outcome.REFUSED, e.getMessage()))
-        .extracting(refusal -> expected.onResponse("a", request, refusal))
-        .isEqualTo(Origin.STRANGER);
   }
 
   @Test

@@ -4,12 +4,8 @@ package io.quorate.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.FailureReason;
-import io.quorate.OverloadedException;
-import io.quorate.RaftException;
 import io.quorate.client.ClientResponse.Outcome;
-import io.quorate.model.Bytes;
 import io.quorate.text.LegacyPhrases;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -33,8 +29,7 @@ class ReasonFieldTest {
         "NO_ROOM_FOR_SIZE",
         "KEYS_OFF",
         "KEYS_FULL",
-        "NOT_STRUCTURES",
-        "UNKNOWN_REQUEST");
+        "NOT_STRUCTURES");
     for (FailureReason reason : FailureReason.values()) {
       ClientResponse read = ClientResponse.fromBytes(
           ReasonField.refusal(Outcome.FAILED, reason, LegacyPhrases.keysFullFor(1), 7)
@@ -44,18 +39,5 @@ class ReasonFieldTest {
       assertThat(read.fields().get(41).toByteArray())
           .containsExactly(frozen.indexOf(reason.name()), 0, 0, 0, 0, 0, 0, 0, 7);
     }
-  }
-
-  @Test
-  @DisplayName("the refusals of earlier releases are known by their phrases")
-  void earlierReleases() {
-    RetriedCommand command = new RetriedCommand(Bytes.EMPTY, new RetryState());
-    assertThat(command.failure(ClientResponse.of(Outcome.FAILED, LegacyPhrases.keysFullFor(7))))
-        .isInstanceOfSatisfying(
-            OverloadedException.class,
-            full -> assertThat(full.retryAfter()).contains(Duration.ofMillis(7)));
-    ClientResponse tooLarge = ClientResponse.of(Outcome.REFUSED, "(RaftConfig.maxCommandBytes)");
-    assertThat(RaftException.reasonOf(command.failure(tooLarge)))
-        .isEqualTo(FailureReason.TOO_LARGE);
   }
 }

@@ -154,16 +154,13 @@ class KeysTest {
   }
 
   @Test
-  @DisplayName("the refusal for a client tells the time, and ends as earlier releases expect")
+  @DisplayName("the refusal for a client tells the time")
   void refusal() {
     assertThat(LegacyPhrases.keysFullFor(1234)).endsWith(LegacyPhrases.KEYS_FULL);
     assertThat(CachedOutcome.keyRefusalIn(CachedOutcome.ofFailure(LegacyPhrases.KEYS_FULL)))
         .isEqualTo(SessionDecision.KeyRefused.NO_ROOM);
     assertThat(CachedOutcome.keyRefusalIn(CachedOutcome.ofFailure("other"))).isNull();
     assertThat(CachedOutcome.keyRefusalIn(CachedOutcome.OF_NULL)).isNull();
-    assertThat(LegacyPhrases.millisUntilRoomIn("failed: " + LegacyPhrases.keysFullFor(1234)))
-        .isEqualTo(1234);
-    assertThat(LegacyPhrases.millisUntilRoomIn(LegacyPhrases.KEYS_FULL)).isZero();
   }
 
   @Test

@@ -29,7 +29,7 @@ class FieldsTest {
   @DisplayName("content without fields has the plain form")
   void plain() {
     assertThat(seal(Fields.NONE)).isEqualTo(CONTENT);
-    assertThat(Envelope.open(CONTENT, "it")).isEqualTo(new Envelope(false, Fields.NONE, CONTENT));
+    assertThat(Envelope.open(CONTENT, "it")).isEqualTo(new Envelope(Fields.NONE, CONTENT));
     assertThat(Fields.NONE.toBytes()).isEqualTo(Bytes.EMPTY);
     assertThat(Fields.fromBytes(Bytes.EMPTY, "it")).isEqualTo(Fields.NONE);
   }
@@ -38,7 +38,7 @@ class FieldsTest {
   @DisplayName("a reader finds the content behind optional fields that it does not know")
   void optional() {
     Envelope opened = Envelope.open(seal(OPTIONAL), "it");
-    assertThat(opened).isEqualTo(new Envelope(true, OPTIONAL, CONTENT));
+    assertThat(opened).isEqualTo(new Envelope(OPTIONAL, CONTENT));
     assertThat(opened.fields().get(2)).isEqualTo(Bytes.utf8("x"));
     assertThat(opened.fields().get(3)).isNull();
   }

@@ -30,11 +30,7 @@ public final class WireSentinels {
 
   /**
    * Returns the number for a {@link Propose} that the leader may append only if it has appended the
-   * one with the number before. For a leader of an earlier release, the numbers just rise.
-   *
-   * <p>No bit of the number is free, so each 256th message of such a release has the mark by
-   * chance. The leader refuses it only if it has appended none of the 511 before, or has just
-   * refused one, and the sender's next attempt passes.
+   * one with the number before.
    */
   public static long chained(long number) {
     return number | CHAINED;

@@ -40,7 +40,6 @@ import io.quorate.session.KeyedCommand;
 import io.quorate.session.SessionCommand;
 import io.quorate.spi.RequestFuture;
 import io.quorate.text.Failures;
-import io.quorate.text.LegacyPhrases;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -375,7 +374,7 @@ public final class Admission<C, R> {
 
   private IllegalArgumentException tooLarge(int bytes) {
     return new IllegalArgumentException("the command has " + bytes + " bytes, but the limit is "
-        + node.config().maxCommandBytes() + " (RaftConfig." + LegacyPhrases.TOO_LARGE + ")");
+        + node.config().maxCommandBytes() + " (RaftConfig.maxCommandBytes)");
   }
 
   private CompletableFuture<Applied<R>> refuseForSize(Bytes encoded) {

@@ -6,7 +6,6 @@ import io.quorate.model.NodeId;
 import io.quorate.session.KeyLimits;
 import io.quorate.session.KeyTableCapacity;
 import io.quorate.text.FindingKind;
-import io.quorate.text.LegacyPhrases;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -16,16 +15,10 @@ import org.jspecify.annotations.Nullable;
 final class KeyTableFullFinding {
   private static final String KIND = FindingKind.KEYS_LOW.id();
   private static final String NEARLY_FULL =
-      LegacyPhrases.KEYS_NEARLY_FULL + KeyTableCapacity.NEARLY_FULL_PERCENT + "% of the ";
+      "At least " + KeyTableCapacity.NEARLY_FULL_PERCENT + "% of the ";
   private static final MathContext DIGITS = new MathContext(3, RoundingMode.DOWN);
 
   private KeyTableFullFinding() {}
-
-  /** Returns whether a finding is about a table of keys that still has room. */
-  static boolean isOnlyNear(Finding finding) {
-    return finding.kind().equals(KIND)
-        && finding.problem().startsWith(LegacyPhrases.KEYS_NEARLY_FULL);
-  }
 
   /**
    * Returns the finding of a leader, or null.

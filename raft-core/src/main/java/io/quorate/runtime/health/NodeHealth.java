@@ -28,7 +28,7 @@ public final class NodeHealth {
 
   /**
    * Longest time for which a restarted node is not ready because no majority has compared its
-   * state. The others may be down, or of a release that sends no verdict.
+   * state. The others may be down.
    */
   private static final long VERDICT_NANOS = TimeUnit.SECONDS.toNanos(5);
 

@@ -23,9 +23,7 @@ import io.quorate.spi.ClientRole;
 import io.quorate.text.Failures;
 import io.quorate.text.SafeLogger;
 import java.time.Duration;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -61,7 +59,7 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
    * the answers were made. With a report for each, a flood of them would delay commands for
    * seconds.
    */
-  private final Map<ClientKind, ClientResponse> reports = new EnumMap<>(ClientKind.class);
+  private @Nullable ClientResponse report;
 
   ClientRequestHandler(ServedNode<C, R> served, Workers workers, FormerMemberships former) {
     this.former = former;
@@ -90,7 +88,7 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
     } finally {
       application.submitChecked();
     }
-    reports.clear();
+    report = null;
     return Long.MAX_VALUE;
   }
 
@@ -142,7 +140,7 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
           || action instanceof DecideCommand) {
         answer = new OperatorRequests(served).start(request, role);
       } else if (action instanceof Status) {
-        answer = CompletableFuture.completedFuture(report(ClientKind.of(request)));
+        answer = CompletableFuture.completedFuture(report());
       } else {
         throw new IllegalStateException("unhandled request: " + action);
       }
@@ -152,9 +150,11 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
     respond(answer, responder);
   }
 
-  private ClientResponse report(ClientKind clientKind) {
-    return reports.computeIfAbsent(
-        clientKind, any -> Responses.answer(clientKind.reportAbout(served.api())));
+  private ClientResponse report() {
+    if (report == null) {
+      report = Responses.answer(served.report());
+    }
+    return report;
   }
 
   void close() {

@@ -15,7 +15,6 @@ import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.ClientRole;
 import io.quorate.text.Failures;
-import io.quorate.wire.Envelope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -171,17 +170,15 @@ public final class ClientRequestRouter {
   private void start(Bytes bytes, ClientRole proven, Consumer<Bytes> responder) {
     ClientRole role =
         proven == ClientRole.ANYBODY && isAdministrationOpen ? ClientRole.OPERATOR : proven;
-    Envelope envelope;
     ClientRequest request;
     try {
-      envelope = ClientRequest.open(bytes);
-      request = ClientRequest.of(envelope);
+      request = ClientRequest.fromBytes(bytes);
     } catch (IllegalArgumentException e) {
       responder.accept(
           ClientResponse.of(Outcome.REFUSED, String.valueOf(e.getMessage())).toBytes());
       return;
     }
-    Consumer<ClientResponse> answer = response -> responder.accept(response.toBytesFor(envelope));
+    Consumer<ClientResponse> answer = response -> responder.accept(response.toBytes());
     if (request.action() instanceof ClientRequest.ListGroups list) {
       if (admit(request, answer)) {
         listGroups(request, list.limit(), answer);

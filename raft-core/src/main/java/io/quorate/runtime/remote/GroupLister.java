@@ -42,7 +42,7 @@ final class GroupLister implements Workers.Handler<Runnable> {
 
   private static final int MAX_DESCRIPTION_CHARS = 500;
 
-  private record Range(GroupId first, int limit, int bytes, ClientKind clientKind) {}
+  private record Range(GroupId first, int limit, int bytes) {}
 
   private final NodeId self;
   private final NavigableMap<GroupId, ServedNode<?, ?>> nodes;
@@ -69,8 +69,7 @@ final class GroupLister implements Workers.Handler<Runnable> {
     Range range = new Range(
         request.group(),
         Math.max(1, Math.min(limit, OverviewPage.MAX_GROUPS)),
-        request.action() instanceof ClientRequest.ListGroupsOf ? RELAYED_PAGE_BYTES : PAGE_BYTES,
-        ClientKind.of(request));
+        request.action() instanceof ClientRequest.ListGroupsOf ? RELAYED_PAGE_BYTES : PAGE_BYTES);
     if (!worker.post(() -> responder.accept(answer(range)))) {
       responder.accept(ClientResponse.of(Outcome.TRY_AGAIN, self + " is being closed"));
     }
@@ -108,7 +107,7 @@ final class GroupLister implements Workers.Handler<Runnable> {
       if (reports.size() == range.limit || bytes >= range.bytes) {
         return new OverviewPage(self, reports, group.getKey(), List.of());
       }
-      Bytes report = range.clientKind.reportAbout(group.getValue().api());
+      Bytes report = group.getValue().report();
       reports.put(group.getKey(), report);
       identities.put(group.getKey(), group.getValue().identity());
       ChangeProgress progress = group.getValue().core().changeProgress();

@@ -33,7 +33,6 @@ import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.spi.ClientRole;
-import io.quorate.text.LegacyPhrases;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
@@ -153,7 +152,7 @@ record OperatorRequests(ServedNode<?, ?> served) {
     if (locks == null) {
       return refuse(
           FailureReason.NOT_STRUCTURES,
-          "group " + request.group().value() + " " + LegacyPhrases.NOT_STRUCTURES
+          "group " + request.group().value() + " is not that of the structures"
               + ": choose it with --group");
     }
     Duration timeout = Duration.ofMillis(request.timeoutMillis());

@@ -2,8 +2,11 @@
 package io.quorate.runtime.remote;
 
 import io.quorate.RaftNode;
+import io.quorate.ServerReport;
 import io.quorate.client.GroupIdentity;
+import io.quorate.client.StatusFormat;
 import io.quorate.core.api.CoreStatus;
+import io.quorate.model.Bytes;
 import io.quorate.runtime.admission.Admission;
 import io.quorate.runtime.admission.BackupAdmission;
 import io.quorate.runtime.admission.WatchAdmission;
@@ -38,5 +41,10 @@ public record ServedNode<C, R>(
       return GroupIdentity.NONE_YET;
     }
     return GroupIdentity.of(core.id(), core.view().cluster());
+  }
+
+  /** Returns the present report about the node, in the {@link StatusFormat}. */
+  Bytes report() {
+    return StatusFormat.write(new ServerReport(api.status(), api.health()));
   }
 }

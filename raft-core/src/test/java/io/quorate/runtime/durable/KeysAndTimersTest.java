@@ -13,7 +13,6 @@ import io.quorate.TimedStateMachine;
 import io.quorate.runtime.SteppedNode;
 import io.quorate.runtime.SteppedNode.TrackedRequest;
 import io.quorate.runtime.context.KeySettings;
-import io.quorate.runtime.health.Warnings;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -200,11 +199,9 @@ class KeysAndTimersTest {
       assertThat(finding.kind()).isEqualTo("keys-low");
       assertThat(finding.toString()).contains("80% of the 10", "0.00277 new keys a second");
     });
-    assertThat(Warnings.removeFrom(server.node.health()).findings()).isEmpty();
     once("ninth", "a");
     once("tenth", "a");
     assertThat(server.node.health().findings().toString()).contains("All 10 idempotency keys");
-    assertThat(Warnings.removeFrom(server.node.health())).isEqualTo(server.node.health());
     assertThat(server.node.health().ready()).isTrue();
 
     server.workers.pass(SECONDS.toNanos(3591));

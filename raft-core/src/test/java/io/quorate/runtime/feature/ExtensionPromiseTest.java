@@ -61,10 +61,7 @@ class ExtensionPromiseTest {
     noteSignals();
     noteFields();
     noteIdentities();
-    // Clients read the time from this text.
     facts.add("no room for a key: " + LegacyPhrases.keysFullFor(1_234));
-    assertThat(LegacyPhrases.millisUntilRoomIn(LegacyPhrases.keysFullFor(1_234)))
-        .isEqualTo(1_234);
 
     new Frozen("raft-core", "extensions.txt").assertKept(facts);
   }
@@ -157,8 +154,8 @@ class ExtensionPromiseTest {
     var former = new FormerMembership(identity, A, List.of(A, B), List.of(B));
     ClientResponse refusal =
         IdentityFields.naming(identity, ClientResponse.of(ClientResponse.Outcome.TRY_AGAIN, ""));
-    Bytes bytes = IdentityFields.withoutGroup(A, IdentityFields.stating(former, refusal))
-        .toBytesFor(ClientRequest.open(request.toBytes()));
+    Bytes bytes =
+        IdentityFields.withoutGroup(A, IdentityFields.stating(former, refusal)).toBytes();
     assertThat(IdentityFields.statedIn(ClientResponse.fromBytes(bytes))).isEqualTo(former);
     note("refusal with all fields about identities", bytes);
   }

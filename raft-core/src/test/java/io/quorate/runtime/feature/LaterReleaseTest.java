@@ -84,17 +84,14 @@ class LaterReleaseTest {
   }
 
   @Test
-  @DisplayName("the fields of an answer reach only a client that has sent the extended form")
+  @DisplayName("a client reads an answer with a field that it does not know")
   void fieldsOfAnswers() {
     ForcedConfigurationCandidate candidate =
         new ForcedConfigurationCandidate(new EntryId(3, 2), 1, true);
     ClientResponse plain = candidate.toResponse();
     ClientResponse later = new ClientResponse(Outcome.DONE, 3, 2, plain.content(), OPTIONAL);
 
-    assertThat(later.toBytesFor(ClientRequest.open(request(new Status(), Fields.NONE))))
-        .isEqualTo(plain.toBytes());
-    ClientResponse read = ClientResponse.fromBytes(
-        later.toBytesFor(ClientRequest.open(request(new Status(), OPTIONAL))));
+    ClientResponse read = ClientResponse.fromBytes(later.toBytes());
     assertThat(read).isEqualTo(later);
     assertThat(ForcedConfigurationCandidate.of(read)).isEqualTo(candidate);
   }

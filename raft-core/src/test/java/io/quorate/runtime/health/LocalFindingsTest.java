@@ -23,15 +23,13 @@ class LocalFindingsTest {
     SteppedNode damaged = new SteppedNode(SteppedNode.A).leading();
     damaged.storage.reportDamage(new IOException("entry 7"));
     damaged.workers.runAll();
-    assertThat(Warnings.removeLocal(damaged.node.health()).live()).isTrue();
-    assertThat(Warnings.removeLocal(damaged.node.health()).findings())
-        .asString()
-        .contains("A restart alone does not");
+    assertThat(damaged.node.health().live()).isTrue();
+    assertThat(damaged.node.health().findings()).asString().contains("A restart alone does not");
 
     SteppedNode closed = new SteppedNode(SteppedNode.A);
     closed.node.close();
-    assertThat(Warnings.removeLocal(closed.node.health()).live()).isTrue();
-    assertThat(Warnings.removeLocal(closed.node.health()).findings()).isEmpty();
+    assertThat(closed.node.health().live()).isTrue();
+    assertThat(closed.node.health().findings()).isEmpty();
   }
 
   @Test
@@ -41,7 +39,7 @@ class LocalFindingsTest {
     node.storage.failWritesWith(new IOException("install a later release of the driver"));
     node.propose("any");
     node.workers.runAll();
-    assertThat(Warnings.removeLocal(node.node.health()).live()).isFalse();
+    assertThat(node.node.health().live()).isFalse();
   }
 
   @Test
@@ -69,11 +67,11 @@ class LocalFindingsTest {
   @DisplayName("a server whose disk has failed is not live, and says why")
   void failedDisk() {
     SteppedNode node = new SteppedNode(SteppedNode.A).leading();
-    assertThat(Warnings.removeLocal(node.node.health()).live()).isTrue();
+    assertThat(node.node.health().live()).isTrue();
     node.storage.failWritesWith(new IOException("no such device"));
     node.propose("any");
     node.workers.runAll();
-    Health health = Warnings.removeLocal(node.node.health());
+    Health health = node.node.health();
     assertThat(health.live()).isFalse();
     assertThat(health.findings()).hasSize(1);
     assertThat(health.findings().get(0).toString())

@@ -77,7 +77,7 @@ class OldVersionFindingTest {
   void bootstrap() throws IOException {
     SteppedNode node = start(BOOTSTRAP, new BuiltIn(2));
     assertThat(node.node.status().configuration().version()).isEqualTo(2);
-    assertThat(Warnings.removeLocal(node.node.health()).findings()).isEmpty();
+    assertThat(node.node.health().findings()).isEmpty();
   }
 
   @Test
@@ -85,7 +85,7 @@ class OldVersionFindingTest {
   void application() throws IOException {
     SteppedNode node = start(BOOTSTRAP, new Plain(2));
     assertThat(node.node.status().configuration().version()).isEqualTo(1);
-    assertThat(Warnings.removeLocal(node.node.health()).findings()).isEmpty();
+    assertThat(node.node.health().findings()).isEmpty();
   }
 
   @Test
@@ -100,7 +100,7 @@ class OldVersionFindingTest {
     SteppedNode node = start(new StartMode.Restart(), new BuiltIn(2));
 
     assertThat(calls).containsExactly("bootstrap", "a", "start", "a");
-    assertThat(Warnings.removeLocal(node.node.health()).findings())
+    assertThat(node.node.health().findings())
         .containsExactly(new Finding(
             "old-version",
             A,
@@ -108,11 +108,11 @@ class OldVersionFindingTest {
             "When all servers are upgraded and you need no rollback, run quorate version 2"
                 + " --group 0."));
     node.workers.runAll();
-    assertThat(Warnings.removeLocal(node.node.health()).ready()).isTrue();
+    assertThat(node.node.health().ready()).isTrue();
 
     var raised = node.node.change(change -> change.version(2));
     node.workers.pass(Duration.ofSeconds(1).toNanos());
     assertThat(raised).isCompleted();
-    assertThat(Warnings.removeLocal(node.node.health()).findings()).isEmpty();
+    assertThat(node.node.health().findings()).isEmpty();
   }
 }

@@ -82,8 +82,8 @@ final class HostilePeer implements Closeable {
   private static Hello.Builder hello(Lane lane) {
     return Hello.newBuilder()
         .setMagic(MAGIC)
-        .setMinVersion(1)
-        .setMaxVersion(1)
+        .setMinVersion(5)
+        .setMaxVersion(5)
         .setClusterId("counter")
         .setLane(lane);
   }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.cli.Quorate;
-import io.quorate.cli.server.ServerCommand;
 import io.quorate.examples.CodeBlocks;
 import io.quorate.examples.Programs;
 import io.quorate.transport.netty.NodeAddress;
@@ -71,7 +70,6 @@ class LockServiceGuideTest {
             .replace("$(NAMESPACE)", "shop"))
         .toArray(String[]::new);
     Map<String, String> overrides = new CommandLine(Quorate.class)
-        .addSubcommand(ServerCommand.class)
         .parseArgs(arguments)
         .subcommand()
         .matchedOptionValue("--set", Map.of());

@@ -26,7 +26,6 @@ import io.quorate.cli.recovery.StateCommand;
 import io.quorate.cli.server.ServerCommand;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +66,9 @@ import picocli.CommandLine.ScopeType;
       LogCommand.class,
       ForceConfigurationCommand.class,
       DecideCommand.class,
-      GenerateCompletion.class
+      GenerateCompletion.class,
+      MapCommand.class,
+      ServerCommand.class
     })
 public final class Quorate {
   private Quorate() {}
@@ -110,15 +111,12 @@ public final class Quorate {
 
   /** Returns a parser for these arguments. */
   static CommandLine commandLine(String... args) {
-    List<Class<?>> optional =
-        hasStructures() ? List.of(MapCommand.class, ServerCommand.class) : List.of();
-    CommandLine all = withNamedCommand(optional, args);
+    CommandLine all = withNamedCommand(args);
     if (all == null) {
       all = new CommandLine(new Quorate());
-      optional.forEach(all::addSubcommand);
     }
     CommandLine lock = all.getSubcommands().get("lock");
-    if (lock != null && !optional.isEmpty()) {
+    if (lock != null) {
       lock.addSubcommand(LockRunCommand.class);
     }
     return ArgumentConverters.register(all)
@@ -134,10 +132,9 @@ public final class Quorate {
    * Returns a parser with only the command that the arguments name, because picocli inspects each
    * command by reflection. Returns null if all are needed, as for the help and the completion.
    */
-  private static @Nullable CommandLine withNamedCommand(List<Class<?>> optional, String[] args) {
+  private static @Nullable CommandLine withNamedCommand(String[] args) {
     Command program = Quorate.class.getAnnotation(Command.class);
-    List<Class<?>> commands = new ArrayList<>(optional);
-    Collections.addAll(commands, program.subcommands());
+    List<Class<?>> commands = new ArrayList<>(List.of(program.subcommands()));
     commands.remove(GenerateCompletion.class);
     for (Class<?> command : commands) {
       if (isCommand(args, command.getAnnotation(Command.class).name())) {
@@ -147,12 +144,6 @@ public final class Quorate {
       }
     }
     return null;
-  }
-
-  /** A class path that was written for preview 6 or earlier need not have the structures. */
-  private static boolean hasStructures() {
-    return Quorate.class.getClassLoader().getResource("io/quorate/structures/Structures.class")
-        != null;
   }
 
   private static int printWrongUsage(ParameterException wrong, String[] args) {

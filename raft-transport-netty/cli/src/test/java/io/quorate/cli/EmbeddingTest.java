@@ -18,9 +18,9 @@ import org.junit.jupiter.api.Test;
 
 /** The command line inside an application. */
 class EmbeddingTest {
-  /** The modules of a path that was written for preview 6. */
+  /** The modules that the program needs. */
   private static final String MODULES = "quorate.cli|io.quorate|io.quorate.transport.netty"
-      + "|info.picocli|org.slf4j|com.google.protobuf|io.netty.*";
+      + "|io.quorate.structures|info.picocli|org.slf4j|com.google.protobuf|io.netty.*";
 
   @Test
   void bringsNoSettingsForTheLogOfTheApplication() {
@@ -30,25 +30,18 @@ class EmbeddingTest {
 
   @Test
   @Tag("slow")
-  void theEarlierCommandsNeedNeitherTheStructuresNorMicrometer() throws Exception {
+  void theProgramNeedsNoMicrometer() throws Exception {
     String jars = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-        .filter(jar -> !jar.matches(".*(structures|micrometer|prometheus).*"))
+        .filter(jar -> !jar.matches(".*(micrometer|prometheus).*"))
         .collect(Collectors.joining(File.pathSeparator));
     var help = Jvm.quick().classPath(jars).running(Quorate.class, "--help");
-    assertThat(ChildProcess.run(help, Await.LIMIT)).contains("  status ").doesNotContain("  map  ");
+    assertThat(ChildProcess.run(help, Await.LIMIT)).contains("  status ", "  map  ");
   }
 
   @Test
   @Tag("slow")
-  void theEarlierCommandsNeedNoStructuresOnTheModulePath() throws Exception {
-    assertThat(runModule(MODULES, "--help")).contains("  status ").doesNotContain("  map  ");
-  }
-
-  @Test
-  @Tag("slow")
-  void theStructuresOnTheModulePathNeedNoOption() throws Exception {
-    assertThat(runModule(MODULES + "|io.quorate.structures", "map", "get", "--help"))
-        .contains("quorate map get");
+  void runsOnTheModulePath() throws Exception {
+    assertThat(runModule(MODULES, "map", "get", "--help")).contains("quorate map get");
   }
 
   /** Runs the program from those parts of the class path whose modules match the pattern. */

@@ -3,7 +3,6 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.cli.status.GroupsStatus;
 import io.quorate.cli.status.MissingGroupReasons;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NodeAddress;
@@ -13,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** The gaps of overviews in which only n1 has answered. */
@@ -24,16 +22,13 @@ class GapsTest {
 
   private final List<String> warnings = new ArrayList<>();
 
-  private static Overview overview(
-      Map<NodeId, String> silent, List<Unanswered> unanswered, NodeAddress... unidentified) {
+  private static Overview overview(Map<NodeId, String> silent, List<Unanswered> unanswered) {
     return new Overview(
         new TreeMap<>(),
         new TreeMap<>(Map.of(N1, NodeAddress.of("n1:1"))),
         new TreeMap<>(silent),
         new TreeMap<>(),
-        new TreeSet<>(),
         unanswered,
-        List.of(unidentified),
         new TreeMap<>(),
         new TreeMap<>());
   }
@@ -63,16 +58,6 @@ class GapsTest {
   void aListThatBreaksOffFailsEveryCommand() {
     assertFailsEveryCommand(
         overview(Map.of(N1, "timeout"), List.of()), N1, "n1 has not told all its groups (timeout)");
-  }
-
-  @Test
-  void anOlderServerWithOnlyOtherGroupsFailsEveryCommand() {
-    Overview overview = overview(Map.of(), List.of(), N7);
-
-    assertFailsEveryCommand(overview, N3, "n7:1 has a release that cannot list groups");
-    assertThat(MissingGroupReasons.ofStrangers(overview))
-        .isEqualTo(MissingGroupReasons.of(overview));
-    assertThat(new GroupsStatus(overview, false).isHealthy()).isFalse();
   }
 
   @Test

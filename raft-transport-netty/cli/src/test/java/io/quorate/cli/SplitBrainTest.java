@@ -18,7 +18,6 @@ import io.quorate.transport.netty.overview.Overview;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
@@ -130,8 +129,6 @@ class SplitBrainTest {
         new TreeMap<>(),
         new TreeMap<>(),
         new TreeMap<>(),
-        new TreeSet<>(),
-        List.of(),
         List.of(),
         new TreeMap<>(),
         new TreeMap<>());

@@ -338,7 +338,7 @@ public final class NettyTransport implements Transport {
   @Override
   public void checkAddress(NodeId member, String address) {
     if (!address.equals(UserInput.strip(address))) {
-      // The configuration would contain an address that servers of preview 2 cannot read.
+      // The configuration stores the address as it is given.
       throw UserInput.mistake(address, "has white space around it: remove that");
     } else if (!address.isEmpty()) {
       AddressChecks.reachable(NodeAddress.of(address));

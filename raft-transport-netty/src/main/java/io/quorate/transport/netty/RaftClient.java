@@ -243,7 +243,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
 
   /**
    * Runs a query, and tells the index of the state that it has seen. See {@link Indexed} for a
-   * query on an executor. The index is 0 on a server of a release that does not tell it.
+   * query on an executor.
    */
   public <Q, A> CompletableFuture<Indexed<A>> queryIndexed(
       Query<Q, A> query, Q question, ReadConsistency consistency) {
@@ -469,8 +469,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
    * Balances the leaders of all groups over their running voters with the highest priority; see
    * {@link io.quorate.RaftServer#spreadLeadersByPriority}.
    *
-   * @return completes and fails like {@link #spreadLeaders}. A server of preview 5 or earlier
-   *     refuses the request.
+   * @return completes and fails like {@link #spreadLeaders}
    */
   @SuppressWarnings("NullAway") // Void has no other value.
   public CompletableFuture<Void> spreadLeadersByPriority() {

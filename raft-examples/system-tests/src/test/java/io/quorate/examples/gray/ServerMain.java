@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A server with its own callers. It uses only the API of preview 5, so it runs on those jars too.
+ * A server with its own callers.
  */
 final class ServerMain implements StateMachine<String, Long> {
   private long delayMillis;

@@ -65,16 +65,6 @@ public final class AllGroupsOptions {
       return null;
     }
     Overview overview = cluster().overview(client, null);
-    if (overview.older().containsAll(overview.addresses().keySet())) {
-      throw new IllegalStateException("the release of " + overview.older()
-          + " cannot list groups. Upgrade a server, or choose each group with --group");
-    }
-    if (!overview.older().isEmpty()) {
-      cluster()
-          .output
-          .warn("the release of " + overview.older()
-              + " cannot list groups, so groups that only these servers run are left out.");
-    }
     if (!overview.silent().isEmpty()) {
       cluster()
           .output

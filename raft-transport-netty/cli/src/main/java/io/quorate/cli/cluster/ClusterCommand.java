@@ -27,7 +27,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -136,18 +135,7 @@ public abstract class ClusterCommand implements Callable<Integer> {
 
   /** Waits for a server that runs the group of the client. The failure has the servers' reasons. */
   private void requireGroup(RaftClient<Bytes, Bytes> client, @Nullable GroupId only) {
-    if (only != null) {
-      var unused = reports(client);
-      return;
-    }
-    try {
-      var unused = Waits.join(client.reports());
-    } catch (CompletionException e) {
-      throw new IllegalStateException(
-          Output.reasonOf(e)
-              + ". Servers of an older release cannot list their groups: choose one with --group, or upgrade a server",
-          e);
-    }
+    var unused = only == null ? Waits.join(client.reports()) : reports(client);
   }
 
   /**
@@ -248,7 +236,6 @@ public abstract class ClusterCommand implements Callable<Integer> {
         && !all.groups().containsKey(group())
         && !all.stored().containsKey(group())
         && all.silent().isEmpty()
-        && all.older().isEmpty()
         && all.addresses().size() >= addresses.size();
   }
 

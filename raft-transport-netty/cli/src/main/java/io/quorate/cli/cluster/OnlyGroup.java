@@ -19,9 +19,7 @@ public enum OnlyGroup {
   boolean isShownBy(Overview all) {
     boolean hasOne = all.groups().size() == 1
         && all.known().size() == 1
-        && !all.groups().containsKey(GroupId.FIRST)
-        && all.older().isEmpty()
-        && all.unidentified().isEmpty();
+        && !all.groups().containsKey(GroupId.FIRST);
     return switch (this) {
       case NEVER -> false;
       case IF_ALL_ANSWER -> hasOne && all.silent().isEmpty() && all.unanswered().isEmpty();

@@ -177,7 +177,7 @@ public final class StatusCommand extends ClusterCommand {
     Map<String, String> servers = new TreeMap<>();
     for (NodeId server : overview.addresses().keySet()) {
       servers.merge(
-          overview.releases().getOrDefault(server, "preview 6 or earlier"),
+          overview.releases().getOrDefault(server, "unknown"),
           server.toString(),
           (first, next) -> first + ", " + next);
     }

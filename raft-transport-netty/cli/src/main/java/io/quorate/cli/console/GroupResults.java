@@ -46,7 +46,6 @@ public final class GroupResults {
   public void addServers(Overview overview, List<String> sentences) {
     gaps.addAll(sentences);
     servers.put("silentServers", overview.silent().keySet());
-    servers.put("olderServers", overview.older());
   }
 
   /** Counts the groups that no server runs as failed, because the command cannot reach them. */

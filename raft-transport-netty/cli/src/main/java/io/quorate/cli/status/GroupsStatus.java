@@ -125,7 +125,6 @@ public final class GroupsStatus {
     map.put("leaderlessGroups", GroupFormat.numbers(leaderless));
     map.put("storedGroups", GroupFormat.numbers(overview.stored().keySet()));
     map.put("gaps", gaps);
-    map.put("olderServers", overview.older());
     List<Map<String, ?>> findings = new ArrayList<>();
     for (SortedMap<GroupId, Finding> problem : problems.values()) {
       byWords(problem).forEach((finding, groups) -> {
@@ -203,10 +202,6 @@ public final class GroupsStatus {
               ? ""
               : " Start each group, or call RaftServer.delete on every server that has it."
                   + " --allow-stopped accepts groups that are stopped on purpose."));
-    }
-    if (!overview.older().isEmpty()) {
-      lines.add("The release of " + overview.older()
-          + " cannot list groups, so groups that only these servers run are not shown.");
     }
     boolean isClean = isHealthy() && affected.isEmpty();
     if (!isClean) {

@@ -50,7 +50,7 @@ public final class MissingGroupReasons {
     Stream<String> failed = overview.unanswered().stream()
         .filter(given -> given.member() == null)
         .map(MissingGroupReasons::describe);
-    return Stream.concat(unidentified(overview), failed).toList();
+    return failed.toList();
   }
 
   private static List<String> of(Overview overview, List<Unanswered> unanswered) {
@@ -58,17 +58,8 @@ public final class MissingGroupReasons {
         .filter(server -> overview.addresses().containsKey(server.getKey()))
         .map(server -> server.getKey() + " has not told all its groups (" + server.getValue()
             + "). Repeat the command, if necessary with a longer --timeout.");
-    return Stream.of(
-            cut, unidentified(overview), unanswered.stream().map(MissingGroupReasons::describe))
-        .flatMap(sentences -> sentences)
+    return Stream.concat(cut, unanswered.stream().map(MissingGroupReasons::describe))
         .toList();
-  }
-
-  private static Stream<String> unidentified(Overview overview) {
-    return overview.unidentified().stream()
-        .map(address -> address + " has a release that cannot list groups, and runs none of the"
-            + " known ones. Upgrade it, or leave it out of --server and choose its groups with"
-            + " --group.");
   }
 
   private static String describe(Unanswered given) {

@@ -124,9 +124,7 @@ final class LockLists {
       String reason = response == null ? why : Printable.of(response.content().toUtf8());
       FailureReason cause = response == null ? FailureReason.OTHER : ReasonField.in(response);
       listing.isOtherGroup = cause == FailureReason.NOT_STRUCTURES;
-      listing.obstacle = cause == FailureReason.UNKNOWN_REQUEST
-          ? "The release of the servers cannot list locks. Upgrade them to see this list."
-          : "The servers do not tell their locks: " + reason + ".";
+      listing.obstacle = "The servers do not tell their locks: " + reason + ".";
       return;
     }
     try {

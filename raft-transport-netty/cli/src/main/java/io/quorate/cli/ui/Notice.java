@@ -125,13 +125,6 @@ record Notice(Level level, String kind, String problem, String advice, List<Grou
               + ", of which there is data.",
           allowsStopped ? "" : "Start or delete each group, or pass --allow-stopped."));
     }
-    if (!overview.older().isEmpty()) {
-      all.add(new Notice(
-          Level.INFO,
-          "older-release",
-          "The release of " + overview.older() + " cannot list groups.",
-          "Groups that only these servers run are not shown."));
-    }
     if (!round.relays().isEmpty()) {
       all.add(new Notice(
           Level.INFO,

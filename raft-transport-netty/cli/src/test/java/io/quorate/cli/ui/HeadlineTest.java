@@ -20,7 +20,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -276,8 +275,6 @@ class HeadlineTest {
         addresses,
         new TreeMap<>(),
         new TreeMap<>(),
-        new TreeSet<>(),
-        List.of(),
         List.of(),
         new TreeMap<>(),
         new TreeMap<>());

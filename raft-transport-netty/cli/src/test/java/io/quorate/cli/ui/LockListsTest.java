@@ -20,7 +20,6 @@ import io.quorate.transport.netty.overview.Overview;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class LockListsTest {
@@ -66,8 +65,6 @@ class LockListsTest {
         new TreeMap<>(Map.of(N1, NodeAddress.of("n1:1"))),
         new TreeMap<>(),
         new TreeMap<>(),
-        new TreeSet<>(),
-        List.of(),
         List.of(),
         new TreeMap<>(),
         new TreeMap<>());

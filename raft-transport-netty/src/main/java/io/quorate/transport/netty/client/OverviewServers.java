@@ -120,9 +120,7 @@ final class OverviewServers implements OverviewRound.Servers {
     if (expected.identity().isKnown()) {
       identities.learn(destination.group(), expected.identity().toString());
     }
-    // A page without groups must not pass for one of an earlier release.
-    String why =
-        listed.isEmpty() && !page.fields().isEmpty() ? null : identities.onPage(server, listed);
+    String why = listed.isEmpty() ? null : identities.onPage(server, listed);
     teach(expected, identities, destination.group());
     return why;
   }

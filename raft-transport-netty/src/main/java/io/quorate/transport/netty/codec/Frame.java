@@ -17,10 +17,10 @@ import java.util.Arrays;
  */
 public final class Frame {
   /**
-   * Size of the largest frame. Every server of protocol version 1 accepts it, whatever its settings
-   * are. Otherwise a leader with a higher limit than its followers could append a command that no
-   * follower receives. Then nothing after that command would be committed. Another size needs
-   * another protocol version.
+   * Size of the largest frame. Every server accepts it, whatever its settings are. Otherwise a
+   * leader with a higher limit than its followers could append a command that no follower receives.
+   * Then nothing after that command would be committed. Another size needs another protocol
+   * version.
    */
   public static final int MAX_BYTES = 64 << 20;
 

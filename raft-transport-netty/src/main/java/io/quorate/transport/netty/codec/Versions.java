@@ -3,20 +3,12 @@ package io.quorate.transport.netty.codec;
 
 /** The versions of the protocol that one end of a connection supports. */
 public record Versions(int min, int max) {
-  /** First version with extension messages, and with fields in requests and responses. */
-  public static final int EXTENSIONS = 2;
-
-  /** First version in which requests and responses share frames. */
-  public static final int BATCHES = 3;
-
-  /** First version in which the messages of servers share frames. */
-  public static final int MERGED_MESSAGES = 4;
-
-  /** First version whose clients get the findings that are only warnings. */
-  public static final int WARNINGS = 4;
-
-  /** Versions that this release supports. */
-  public static final Versions OWN = new Versions(1, MERGED_MESSAGES);
+  /**
+   * Versions that this release supports. Preview 9 has version 4. Version 5 has the same frames,
+   * and promises that its server carries every extension and sets the limits of keys first in a
+   * term.
+   */
+  public static final Versions OWN = new Versions(4, 5);
 
   /** Returns the newest version that both ends support, or 0 if there is none. */
   public int newestCommon(Versions other) {

@@ -11,7 +11,6 @@ import io.quorate.transport.netty.codec.FrameDecoder;
 import io.quorate.transport.netty.codec.FrameEncoder;
 import io.quorate.transport.netty.codec.FrameEncoder.Payload;
 import io.quorate.transport.netty.codec.FrameType;
-import io.quorate.transport.netty.codec.Versions;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.Future;
@@ -24,7 +23,6 @@ public final class Connection {
   private final FrameDecoder decoder = new FrameDecoder(Frame.MAX_HANDSHAKE_BYTES);
   private final FrameWriter writer;
   private int maxFrameBytes = Frame.MAX_HANDSHAKE_BYTES;
-  private int version;
   private long bytesAtFlush;
   private OutputState backlog = OutputState.NONE;
   private @Nullable String whyClosed;
@@ -50,31 +48,6 @@ public final class Connection {
   public void allowLargeFrames() {
     maxFrameBytes = Frame.MAX_BYTES;
     decoder.maxFrameBytes(maxFrameBytes);
-  }
-
-  /** Notes the version of the protocol on which the handshake has agreed. */
-  public void agreeOn(int agreed) {
-    version = agreed;
-  }
-
-  /** Returns whether the other end knows {@link Versions#EXTENSIONS}. */
-  public boolean hasExtensions() {
-    return version >= Versions.EXTENSIONS;
-  }
-
-  /** Returns whether the other end knows {@link Versions#BATCHES}. */
-  public boolean hasBatches() {
-    return version >= Versions.BATCHES;
-  }
-
-  /** Returns whether the other end knows {@link Versions#MERGED_MESSAGES}. */
-  public boolean hasMergedMessages() {
-    return version >= Versions.MERGED_MESSAGES;
-  }
-
-  /** Returns whether the other end knows {@link Versions#WARNINGS}. */
-  public boolean knowsWarnings() {
-    return version >= Versions.WARNINGS;
   }
 
   /** Returns whether a frame can hold this header and payload. */

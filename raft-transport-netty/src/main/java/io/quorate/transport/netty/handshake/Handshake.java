@@ -9,17 +9,14 @@ import io.quorate.transport.netty.RefusalReason;
 import io.quorate.transport.netty.cluster.ClusterProof;
 import io.quorate.transport.netty.cluster.ClusterSecretRequests;
 import io.quorate.transport.netty.cluster.GroupView;
-import io.quorate.transport.netty.codec.Frame;
-import io.quorate.transport.netty.codec.FrameType;
-import io.quorate.transport.netty.codec.ProtocolException;
 import io.quorate.transport.netty.codec.Versions;
+import io.quorate.transport.netty.connection.RefusalFrames;
 import io.quorate.transport.netty.connection.RefusedException;
 import io.quorate.transport.netty.proto.Challenge;
-import io.quorate.transport.netty.proto.FirstReleaseHello;
-import io.quorate.transport.netty.proto.FirstReleaseWelcome;
 import io.quorate.transport.netty.proto.Hello;
 import io.quorate.transport.netty.proto.Introduction;
 import io.quorate.transport.netty.proto.Lane;
+import io.quorate.transport.netty.proto.Refusal;
 import io.quorate.transport.netty.proto.Welcome;
 import java.net.SocketAddress;
 import org.jspecify.annotations.Nullable;
@@ -43,8 +40,11 @@ import org.jspecify.annotations.Nullable;
 final class Handshake {
   static final int MAGIC = 0x51524154; // "QRAT"
 
-  /** The id in the Hello of an operator. Servers without reserved connections ignore it. */
+  /** The id in the Hello of an operator. */
   static final String OPERATOR = "operator";
+
+  private static final String THROUGH_PREVIEW_9 = ". Upgrade all servers and clients to preview 9"
+      + " first, or stop them all and start the newest release";
 
   private Handshake() {}
 
@@ -108,23 +108,6 @@ final class Handshake {
         .setClusterId(local.settings().clusterId())
         .setNodeId(local.self().value())
         .build();
-  }
-
-  /**
-   * Refuses a Hello or a Welcome of the first release. It claims version 1 too, but knows neither
-   * sessions nor cluster secrets. Only that release tells its largest frame.
-   */
-  static void refuseFirstRelease(Frame frame) throws ProtocolException, RefusedException {
-    int maxFrameField = frame.type() == FrameType.HELLO
-        ? FirstReleaseHello.MAX_FRAME_BYTES_FIELD_NUMBER
-        : FirstReleaseWelcome.MAX_FRAME_BYTES_FIELD_NUMBER;
-    if (frame.header(new OneFieldParser(maxFrameField)).getValue() != 0) {
-      throw new RefusedException(
-          RefusalReason.VERSION_MISMATCH,
-          (frame.type() == FrameType.HELLO ? "the caller" : "the called node")
-              + " runs preview 1 of Quorate, which cannot work with later releases. Stop all"
-              + " servers, upgrade them and their clients, and start them again with their data");
-    }
   }
 
   /** Checks the Hello of the end that has connected. */
@@ -221,7 +204,16 @@ final class Handshake {
     return new RefusedException(
         RefusalReason.VERSION_MISMATCH,
         "node " + node + " supports versions " + versions + " of the protocol, and the caller "
-            + ofCaller);
+            + ofCaller + (ofCaller.max() < Versions.OWN.min() ? THROUGH_PREVIEW_9 : ""));
+  }
+
+  /** Adds the advice to the refusal by a server that is too old to know it. */
+  static Refusal withAdvice(Refusal refusal) {
+    String explanation = refusal.getExplanation();
+    return RefusalFrames.reasonOf(refusal) == RefusalReason.VERSION_MISMATCH
+            && explanation.contains(" supports versions 1 to ")
+        ? RefusalFrames.of(RefusalReason.VERSION_MISMATCH, explanation + THROUGH_PREVIEW_9)
+        : refusal;
   }
 
   private static Versions versions(Hello hello) {

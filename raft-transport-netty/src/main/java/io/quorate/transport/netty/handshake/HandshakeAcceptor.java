@@ -101,7 +101,6 @@ public final class HandshakeAcceptor extends HandshakeHandler {
   public void onFrame(Frame frame) throws ProtocolException {
     try {
       if (candidate == null && frame.type() == FrameType.HELLO) {
-        Handshake.refuseFirstRelease(frame);
         onHello(frame.header(Hello.parser()));
       } else if (candidate != null && frame.type() == FrameType.PROOF) {
         onProof(candidate, frame.header(Proof.parser()));
@@ -242,7 +241,6 @@ public final class HandshakeAcceptor extends HandshakeHandler {
   }
 
   private void welcome(Welcome welcome, KeepAlive keepAlive, Runnable takeOver) {
-    connection().agreeOn(welcome.getVersion());
     connection().writeAndFlush(FrameType.WELCOME, welcome);
     finish(keepAlive, takeOver);
   }

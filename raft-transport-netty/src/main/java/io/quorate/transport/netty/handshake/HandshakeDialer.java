@@ -76,18 +76,17 @@ final class HandshakeDialer extends HandshakeHandler {
           connection().writeAndFlush(FrameType.PROOF, proof);
         }
         case WELCOME -> {
-          Handshake.refuseFirstRelease(frame);
           if (caller.demandsChallenge() && !challenged) {
             throw new ProtocolException("the other end welcomed this one without a challenge");
           }
           Welcome welcome = frame.header(Welcome.parser());
           PeerCertificate.checkNode(connection(), welcome.getNodeId());
           caller.check(welcome);
-          connection().agreeOn(welcome.getVersion());
           finish(keepAliveAfter(welcome), () -> outcome.welcomed(connection()));
         }
         case REFUSAL -> {
-          Refusal refusal = RefusalFrames.printable(frame.header(Refusal.parser()));
+          Refusal refusal =
+              Handshake.withAdvice(RefusalFrames.printable(frame.header(Refusal.parser())));
           caller.onRefusal(refusal, connection());
           outcome.refused(refusal);
           connection().close(LegacyPhrases.HANDSHAKE_REFUSED + refusal.getExplanation());

@@ -3,7 +3,6 @@ package io.quorate.transport.netty.link;
 
 import io.quorate.model.Bytes;
 import io.quorate.transport.netty.codec.Batch;
-import io.quorate.transport.netty.connection.Connection;
 import io.quorate.transport.netty.link.RequestFailedException.Delivery;
 import io.quorate.wire.Envelope;
 import io.quorate.wire.Fields;
@@ -24,11 +23,6 @@ public abstract class InflightRequest implements Batch.Item {
   protected boolean sent;
 
   private long id;
-
-  /**
-   * Size of the part of the {@link Envelope} that precedes the content, or 0 for the plain form.
-   */
-  private int headSize;
 
   protected InflightRequest(Fields fields, long madeAt, long deadlineNanos) {
     this.fields = fields;
@@ -66,12 +60,9 @@ public abstract class InflightRequest implements Batch.Item {
 
   protected abstract void onFailure(RequestFailedException failure);
 
-  /** Gives the request its id, and the form that the other end of this connection reads. */
-  final void prepare(long newId, Connection connection) {
+  /** Gives the request its id. */
+  final void prepare(long newId) {
     id = newId;
-    if (connection.hasExtensions()) {
-      headSize = Envelope.headSize(fields);
-    }
   }
 
   @Override
@@ -81,14 +72,12 @@ public abstract class InflightRequest implements Batch.Item {
 
   @Override
   public final long size() {
-    return headSize + contentSize();
+    return Envelope.headSize(fields) + contentSize();
   }
 
   @Override
   public final void writeTo(ByteBuffer target) {
-    if (headSize > 0) {
-      Envelope.writeHead(fields, target);
-    }
+    Envelope.writeHead(fields, target);
     writeContent(target);
   }
 

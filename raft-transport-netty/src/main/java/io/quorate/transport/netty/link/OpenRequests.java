@@ -82,13 +82,8 @@ final class OpenRequests {
 
   private boolean write(InflightRequest request, Connection open, BatchWriter batches) {
     request.beforeWrite();
-    if (request.fields.hasRequired() && !open.hasExtensions()) {
-      request.fail(
-          address + " runs a release that is too old for this request: upgrade the servers first");
-      return false;
-    }
-    request.prepare(++lastId, open);
-    if (open.hasBatches() && Batch.canHold(request)) {
+    request.prepare(++lastId);
+    if (Batch.canHold(request)) {
       noteSent(request);
       batches.add(request);
       return true;

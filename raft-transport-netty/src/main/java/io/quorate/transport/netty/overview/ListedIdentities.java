@@ -33,9 +33,6 @@ public final class ListedIdentities {
   /** The groups of servers that share no group with a verified one so far. */
   private final Map<NodeAddress, Map<GroupId, String>> unverified = new HashMap<>();
 
-  /** A server has named no identities, so the members that it names cannot be verified. */
-  private boolean hasEarlierRelease;
-
   private final Map<NodeAddress, SortedMap<GroupId, String>> disagreements = new HashMap<>();
 
   public ListedIdentities(Collection<NodeAddress> given) {
@@ -54,8 +51,6 @@ public final class ListedIdentities {
    * @param listed identity of each group in the page, which is empty if the server has none yet
    */
   public synchronized @Nullable String onPage(NodeAddress address, Map<GroupId, String> listed) {
-    // An empty map stands for a release that names no identities.
-    hasEarlierRelease |= listed.isEmpty();
     if (given.contains(address)) {
       listed.forEach((group, identity) -> onGiven(address, group, identity));
       verifyFurther();
@@ -109,9 +104,7 @@ public final class ListedIdentities {
    */
   public synchronized void requireVerified(GroupId group) {
     unverified.forEach((address, listed) -> {
-      if (!hasEarlierRelease
-          && of(group) == null
-          && !listed.getOrDefault(group, "").isEmpty()) {
+      if (of(group) == null && !listed.getOrDefault(group, "").isEmpty()) {
         throw new IllegalStateException(
             address
                 + " shares no group with the given servers: add it to --server if it belongs to their cluster");

@@ -22,11 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param addresses address at which each server has answered
  * @param silent members that have not answered, with the reasons
  * @param stored groups of which a server has data, but which no answering server runs
- * @param older servers of a release that cannot list its groups. They were asked about group 0 and
- *     about the groups of the other servers.
  * @param unanswered given addresses that have failed, unless their server has answered elsewhere
- * @param unidentified given addresses of older servers that run none of those groups and are in no
- *     configuration, so that their ids are unknown
  * @param changes membership changes that leaders carry out
  * @param releases release of each server that has named it
  */
@@ -35,12 +31,9 @@ public record Overview(
     SortedMap<NodeId, NodeAddress> addresses,
     SortedMap<NodeId, String> silent,
     SortedMap<GroupId, NodeId> stored,
-    SortedSet<NodeId> older,
     List<Unanswered> unanswered,
-    List<NodeAddress> unidentified,
     SortedMap<GroupId, PendingChange> changes,
     SortedMap<NodeId, String> releases) {
-
   /**
    * A given address without an answer.
    *
@@ -56,8 +49,7 @@ public record Overview(
       SortedMap<GroupId, NodeId> stored,
       SortedMap<GroupId, PendingChange> changes,
       SortedMap<NodeId, String> releases) {
-    return new Overview(
-        groups, addresses, silent, stored, older, unanswered, unidentified, changes, releases);
+    return new Overview(groups, addresses, silent, stored, unanswered, changes, releases);
   }
 
   /** Returns the groups that an answering server runs or stores. */

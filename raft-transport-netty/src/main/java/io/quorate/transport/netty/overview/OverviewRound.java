@@ -16,17 +16,14 @@ import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.settings.AddressChecks;
 import io.quorate.transport.netty.threads.NetworkThread;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -36,8 +33,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Collects an {@link Overview}. It asks the given servers for their groups, page by page, and then
- * every member that an answer names. A server that cannot list its groups gets one request for each
- * group of the others. Confined to the thread on which the answers arrive.
+ * every member that an answer names. Confined to the thread on which the answers arrive.
  */
 public final class OverviewRound {
   /** The connections of a client. */
@@ -55,13 +51,9 @@ public final class OverviewRound {
     }
   }
 
-  /** Number of open requests to a server that cannot list its groups. */
-  private static final int WINDOW = 64;
-
   /** The questions to one address. */
   private static final class Visit {
     final NodeAddress address;
-    final Queue<GroupId> toAsk = new ArrayDeque<>();
 
     /** The member that a configuration has at this address, or null if none has. */
     @Nullable
@@ -75,7 +67,6 @@ public final class OverviewRound {
     String failure;
 
     boolean isGiven;
-    boolean isOlder;
     int open;
 
     Visit(NodeAddress address) {
@@ -162,10 +153,6 @@ public final class OverviewRound {
         OverviewPage page = OverviewPage.fromBytes(response.content());
         ReleaseField.of(response).ifPresent(name -> releases.put(page.server(), name));
         onPage(visit, from, page);
-      } else if (response.outcome() == Outcome.REFUSED && relayed == null) {
-        visit.isOlder = true;
-        visit.toAsk.add(first());
-        reports.keySet().stream().filter(group -> !group.equals(first())).forEach(visit.toAsk::add);
       } else {
         visit.failure = response.content().toUtf8();
       }
@@ -190,20 +177,6 @@ public final class OverviewRound {
     }
   }
 
-  private void askStatus(Visit visit, GroupId group) {
-    ask(visit, group, new ClientRequest.Status(), response -> {
-      // Any other outcome says that the server does not run the group.
-      if (response.outcome() == Outcome.DONE) {
-        ServerReport report = StatusFormat.read(response.content());
-        if (identify(visit, report.status().self())) {
-          add(group, report);
-        } else {
-          visit.toAsk.clear();
-        }
-      }
-    });
-  }
-
   /** Notes who answers. Returns false if this server has answered at another address before. */
   private boolean identify(Visit visit, NodeId server) {
     visit.server = server;
@@ -211,9 +184,6 @@ public final class OverviewRound {
   }
 
   private void add(GroupId group, ServerReport report) {
-    if (!reports.containsKey(group) && !group.equals(first())) {
-      visits.values().stream().filter(visit -> visit.isOlder).forEach(old -> old.toAsk.add(group));
-    }
     reports.computeIfAbsent(group, any -> new TreeMap<>()).put(report.status().self(), report);
     addMembers(report.status().configuration(), members);
   }
@@ -261,11 +231,6 @@ public final class OverviewRound {
     if (relayed == null) {
       visitAll(members);
     }
-    for (Visit visit : visits.values()) {
-      while (visit.failure == null && visit.open < WINDOW && !visit.toAsk.isEmpty()) {
-        askStatus(visit, visit.toAsk.remove());
-      }
-    }
     if (visits.values().stream().noneMatch(this::isAwaited)) {
       servers.beforeResult();
       result.complete(overview());
@@ -281,7 +246,6 @@ public final class OverviewRound {
   private Overview overview() {
     SortedMap<NodeId, NodeAddress> addresses = new TreeMap<>();
     SortedMap<NodeId, String> silent = new TreeMap<>();
-    SortedSet<NodeId> older = new TreeSet<>();
     for (Visit visit : visits.values()) {
       NodeId expected = visit.expected;
       if (expected != null && !answering.containsKey(expected)) {
@@ -289,9 +253,6 @@ public final class OverviewRound {
           silent.put(expected, visit.failure);
         } else if (visit.server != null) {
           silent.put(expected, visit.server + " answers at " + visit.address);
-        } else if (visit.isOlder) {
-          answering.put(expected, visit); // It runs none of the groups, so it has not told its id.
-          silent.remove(expected);
         }
       }
     }
@@ -300,9 +261,6 @@ public final class OverviewRound {
       if (visit.failure != null) {
         silent.put(server, visit.failure);
       }
-      if (visit.isOlder) {
-        older.add(server);
-      }
     });
     members.keySet().stream()
         .filter(member -> !answering.containsKey(member))
@@ -310,16 +268,7 @@ public final class OverviewRound {
     SortedMap<GroupId, List<ServerReport>> groups = new TreeMap<>();
     reports.forEach((group, all) -> groups.put(group, List.copyOf(all.values())));
     stored.keySet().removeIf(reports::containsKey);
-    return new Overview(
-        groups, addresses, silent, stored, older, unanswered(), unidentified(), changes, releases);
-  }
-
-  private List<NodeAddress> unidentified() {
-    return visits.values().stream()
-        .filter(visit -> visit.isGiven && visit.isOlder && visit.failure == null)
-        .filter(visit -> visit.expected == null && visit.server == null)
-        .map(visit -> visit.address)
-        .toList();
+    return new Overview(groups, addresses, silent, stored, unanswered(), changes, releases);
   }
 
   private List<Overview.Unanswered> unanswered() {

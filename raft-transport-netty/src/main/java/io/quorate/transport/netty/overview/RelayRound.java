@@ -80,8 +80,7 @@ public final class RelayRound {
         .map(ServerReport::status)
         .filter(status -> status.configuration().isMember(member))
         .map(RaftStatus::self)
-        .filter(
-            server -> !direct.silent().containsKey(server) && !direct.older().contains(server))
+        .filter(server -> !direct.silent().containsKey(server))
         .distinct()
         .limit(MAX_RELAYS)
         .toList();

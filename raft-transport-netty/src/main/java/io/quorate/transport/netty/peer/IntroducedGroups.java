@@ -76,10 +76,7 @@ final class IntroducedGroups {
     GroupView view = state.view();
     boolean isWithheld =
         view != null && view.hasSecret() && !view.view().configuration().isMember(caller.target());
-    if (caller.own().hasSecret()
-        && connection.hasExtensions()
-        && !isWithheld
-        && !state.isStopped()) {
+    if (caller.own().hasSecret() && !isWithheld && !state.isStopped()) {
       // An introduction without a disk tells AcceptedGroups that this server lacks the group.
       connection.writeAndFlush(
           FrameType.GROUP,

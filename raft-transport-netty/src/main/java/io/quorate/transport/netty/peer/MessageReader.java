@@ -104,7 +104,6 @@ public final class MessageReader extends FrameHandler {
     if (hasBeenBusy() && groups.hears(GroupId.OF_SERVER)) {
       receiver.bytesArriving(from);
       if (ctx.channel().isWritable()) {
-        // A release that does not know this type of frame skips it.
         connection().writeAndFlush(FrameType.ARRIVING, Ping.getDefaultInstance());
       }
     }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.peer;
 
-import io.quorate.message.ExtensionMessage;
 import io.quorate.message.Message;
 import io.quorate.model.GroupId;
 import io.quorate.text.SafeLogger;
@@ -65,9 +64,6 @@ final class MessageWriter extends FrameHandler {
    * is the first message written since the last flush.
    */
   boolean write(Message message) {
-    if (message instanceof ExtensionMessage && !connection().hasExtensions()) {
-      return false;
-    }
     Payload payload = MessageFrames.payload(message);
     boolean isBulky = MessageFrames.isBulky(message, payload);
     if (isFull(isBulky)) {
@@ -94,7 +90,7 @@ final class MessageWriter extends FrameHandler {
     if (!groups.introduce(message.group())) {
       return 0;
     }
-    int merged = connection().hasMergedMessages() ? MergedMessages.sizeOf(message) : 0;
+    int merged = MergedMessages.sizeOf(message);
     if (merged > 0) {
       connection().merge(message, merged);
       return merged;

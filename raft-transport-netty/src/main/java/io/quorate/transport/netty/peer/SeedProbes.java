@@ -46,9 +46,7 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>A peer that is a seed of the group itself holds nothing, and is asked only once. If it has
  * neither data nor a node of the group, {@link #onMissing} reports that for the readiness of this
- * server. Seeds of earlier releases tell it in no other way.
- *
- * <p>A peer of a release without wire extensions would never answer, so it is not asked.
+ * server.
  *
  * <p>Design: {@code docs/design/membership.md}.
  */
@@ -81,8 +79,7 @@ final class SeedProbes {
 
   /** Asks about a group in which this server is a seed without data. */
   void ask(GroupId group) {
-    boolean answers =
-        peer.proved() && peer.lane() == Lane.LANE_CONSENSUS && connection.hasExtensions();
+    boolean answers = peer.proved() && peer.lane() == Lane.LANE_CONSENSUS;
     if (answers && waits(group)) {
       // A hold cannot be taken back, so a group that is really new gets time for the answer.
       unanswered.put(group, checks + 2);

@@ -289,8 +289,8 @@ public final class BackupDownload {
 
   /**
    * Returns the servers whose state differs according to a report, if the other voters with state
-   * machines are a majority. A diverged server refuses the backup itself, but one of an older
-   * release does not know of the mark.
+   * machines are a majority. A diverged server refuses the backup itself, but only once the verdict
+   * has reached it.
    */
   private static List<NodeId> outvoted(ServerReport report) {
     List<NodeId> differing = report.health().findings().stream()

@@ -174,10 +174,7 @@ public final class IdentityGuard {
   /** Returns why the client does not use the server that has sent this response. */
   public String describe(NodeAddress address, ClientResponse response) {
     GroupIdentity named = IdentityFields.namedIn(response);
-    if (named == null) {
-      return address + " runs a release that" + LegacyPhrases.NO_IDENTITY
-          + ": upgrade the servers first";
-    } else if (!named.isKnown()) {
+    if (named == null || !named.isKnown()) {
       return address + LegacyPhrases.NO_IDENTITY
           + ": it does not know the cluster yet, or does not run the group";
     } else if (!expected.identity().isKnown()) {

@@ -2,7 +2,6 @@
 package io.quorate.transport.netty.server;
 
 import io.netty.channel.ChannelHandlerContext;
-import io.quorate.client.LegacyClientField;
 import io.quorate.model.Bytes;
 import io.quorate.spi.ClientRole;
 import io.quorate.spi.LogLimit;
@@ -148,8 +147,7 @@ final class RequestServer extends FrameHandler {
     memory.addRequestBytes(request.size());
     waitingRequests++;
     try {
-      Bytes marked = connection().knowsWarnings() ? request : LegacyClientField.mark(request);
-      receiver.request(marked, role, operatorLog.track(request, pending));
+      receiver.request(request, role, operatorLog.track(request, pending));
     } catch (RuntimeException e) {
       String why = describe(e);
       pending.fail("the request handler failed: " + why);

@@ -4,7 +4,6 @@ package io.quorate.transport.netty.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.protobuf.ByteString;
 import io.quorate.client.ClientRequest;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.ExtensionMessage;
@@ -32,15 +31,11 @@ import io.quorate.transport.netty.handshake.Dialer;
 import io.quorate.transport.netty.handshake.RawEnd;
 import io.quorate.transport.netty.link.ClientLink;
 import io.quorate.transport.netty.proto.Challenge;
-import io.quorate.transport.netty.proto.FirstReleaseHello;
-import io.quorate.transport.netty.proto.FirstReleaseWelcome;
-import io.quorate.transport.netty.proto.Ping;
 import io.quorate.transport.netty.proto.Refusal;
 import io.quorate.transport.netty.proto.Welcome;
 import io.quorate.transport.netty.settings.NetworkSettings;
 import io.quorate.transport.netty.threads.NetworkThread;
 import io.quorate.transport.netty.tls.TlsLayer;
-import io.quorate.wire.Envelope;
 import io.quorate.wire.Fields;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -64,7 +59,6 @@ class OtherVersionsTest {
   private static final NodeId A = NodeId.of("a");
   private static final NodeId B = NodeId.of("b");
   private static final Fields OPTIONAL = Fields.NONE.with(1, Bytes.utf8("later"));
-  private static final Fields REQUIRED = Fields.NONE.with(Fields.FIRST_REQUIRED, Bytes.EMPTY);
 
   private final NetworkThread network = new NetworkThread("test");
   private final Recorder recorder = new Recorder();
@@ -75,8 +69,8 @@ class OtherVersionsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {1, 2, 3, 4})
-  @DisplayName("an extension message is sent only from version 2 on, and appends merge from 4 on")
+  @ValueSource(ints = {4, 5})
+  @DisplayName("a server of preview 9 or later gets extension messages and merged appends")
   void messages(int version) throws Exception {
     Message extension = new ExtensionMessage(LogId.OF_SERVER, A, B, 0, 9, Bytes.utf8("later"));
     Message heartbeat = new ServerHeartbeat(A, B, 1, List.of(), 0, 0, 0, 0);
@@ -99,47 +93,18 @@ class OtherVersionsTest {
         end.send(FrameType.WELCOME, welcome(version));
         assertThat(recorder.nextEvent()).isEqualTo("connected b");
         a.send(List.of(append, append, extension, heartbeat, append));
-        List<Message> first = version == 4
-            ? Wire.decodeMerged(end.read(), A, B)
-            : List.of(end.readMessage(A, B), end.readMessage(A, B));
-        assertThat(first).containsExactly(append, append);
-        assertThat(end.readMessage(A, B)).isEqualTo(version == 1 ? heartbeat : extension);
+        assertThat(Wire.decodeMerged(end.read(), A, B)).containsExactly(append, append);
+        assertThat(end.readMessage(A, B)).isEqualTo(extension);
       }
     }
   }
 
   @Test
-  @DisplayName("a server of version 1 gets plain requests, and none with a required field")
-  void requestsOfVersion1() throws Exception {
-    try (ServerSocket server = RawEnd.listen()) {
-      FutureRequest required = send(server, REQUIRED, OPTIONAL).get(0);
-      try (RawEnd end = accept(server, welcome(1))) {
-        assertThat(nextRequest(end)).isEqualTo(request(Fields.NONE).toBytes());
-        assertThatThrownBy(required.future::get).hasMessageContaining("upgrade the servers first");
-        assertThat(required.wasSent()).isFalse();
-      }
-    }
-  }
-
-  @Test
-  @DisplayName("a server of version 2 gets the extended form, so that it may answer with fields")
-  void requestsOfVersion2() throws Exception {
+  @DisplayName("a server of preview 9 gets the waiting requests in one frame")
+  void requests() throws Exception {
     try (ServerSocket server = RawEnd.listen()) {
       send(server, Fields.NONE, OPTIONAL);
-      try (RawEnd end = accept(server, welcome(2))) {
-        assertThat(ClientRequest.open(nextRequest(end)))
-            .isEqualTo(new Envelope(true, Fields.NONE, request(Fields.NONE).toBytes()));
-        assertThat(ClientRequest.fromBytes(nextRequest(end))).isEqualTo(request(OPTIONAL));
-      }
-    }
-  }
-
-  @Test
-  @DisplayName("a server of version 3 gets the waiting requests in one frame")
-  void requestsOfVersion3() throws Exception {
-    try (ServerSocket server = RawEnd.listen()) {
-      send(server, Fields.NONE, OPTIONAL);
-      try (RawEnd end = accept(server, welcome(3))) {
+      try (RawEnd end = accept(server, welcome(4))) {
         Frame frame = end.read();
         assertThat(frame.type()).isEqualTo(FrameType.REQUESTS);
         List<ClientRequest> requests = new ArrayList<>();
@@ -150,41 +115,38 @@ class OtherVersionsTest {
   }
 
   @Test
-  @DisplayName("a server of the first release is refused, and both ends learn why")
-  void callerOfFirstRelease() throws Exception {
-    ByteString start = RawEnd.hello(CLUSTER, A, B)
-        .setMaxVersion(1)
-        .clearAddress()
-        .clearIntroduction()
-        .build()
-        .toByteString();
-    ByteString size =
-        FirstReleaseHello.newBuilder().setMaxFrameBytes(1 << 20).build().toByteString();
-    ByteString address = ByteString.copyFromUtf8("\112\003a:1"); // Field 9, with 3 bytes.
+  @DisplayName("a caller with an old protocol is refused, and both ends learn the way")
+  void oldCaller() throws Exception {
     try (NettyTransport b =
         Untimed.transport(CLUSTER, B).listen("127.0.0.1:0").listener(recorder).build()) {
       b.start(recorder);
       try (RawEnd end = RawEnd.connect(b.localAddress())) {
-        end.send(FrameType.HELLO, Ping.parseFrom(start.concat(size).concat(address)));
+        end.send(
+            FrameType.HELLO,
+            RawEnd.hello(CLUSTER, A, B).setMinVersion(1).setMaxVersion(3).build());
         Refusal refusal = end.read().header(Refusal.parser());
         assertThat(RefusalFrames.reasonOf(refusal)).isEqualTo(RefusalReason.VERSION_MISMATCH);
-        assertThat(refusal.getExplanation()).contains("preview 1 of Quorate", "Stop all servers");
+        assertThat(refusal.getExplanation())
+            .contains("to preview 9 first", "start the newest release");
         assertThat(recorder.nextEvent()).endsWith(refusal.getExplanation());
       }
     }
   }
 
   @Test
-  @DisplayName("a client refuses a server of the first release")
-  void serverOfFirstRelease() throws Exception {
-    ByteString size =
-        FirstReleaseWelcome.newBuilder().setMaxFrameBytes(1 << 20).build().toByteString();
+  @DisplayName("a client adds the way to the refusal by a server with an old protocol")
+  void oldServer() throws Exception {
     try (ServerSocket server = RawEnd.listen()) {
       FutureRequest request = send(server, Fields.NONE).get(0);
-      try (RawEnd end =
-          accept(server, Welcome.parseFrom(welcome(1).toByteString().concat(size)))) {
-        assertThat(end.read().type()).isEqualTo(FrameType.REFUSAL);
-        assertThatThrownBy(request.future::get).hasMessageContaining("preview 1 of Quorate");
+      try (RawEnd end = RawEnd.accept(server)) {
+        assertThat(end.read().type()).isEqualTo(FrameType.HELLO);
+        end.send(
+            FrameType.REFUSAL,
+            RefusalFrames.of(
+                RefusalReason.VERSION_MISMATCH,
+                "node b supports versions 1 to 3 of the protocol, and the caller 4 to 5"));
+        assertThatThrownBy(request.future::get)
+            .hasMessageContainingAll("to preview 9 first", "start the newest release");
       }
     }
   }
@@ -221,10 +183,5 @@ class OtherVersionsTest {
     assertThat(end.read().type()).isEqualTo(FrameType.HELLO);
     end.send(FrameType.WELCOME, welcome);
     return end;
-  }
-
-  private static Bytes nextRequest(RawEnd end) throws IOException {
-    Frame frame = end.read();
-    return frame.type() == FrameType.PING ? nextRequest(end) : frame.payload();
   }
 }

@@ -128,11 +128,11 @@ class HandshakeTest {
   @Test
   @DisplayName("refuses a caller that only supports other versions of the protocol")
   void refusesOtherVersions() throws Exception {
-    assertThat(answerTo(hello().setMinVersion(5).setMaxVersion(6)))
+    assertThat(answerTo(hello().setMinVersion(6).setMaxVersion(7)))
         .isEqualTo(RefusalCode.REFUSAL_CODE_VERSION_MISMATCH);
     assertThat(recorderOfB.nextEvent())
-        .isEqualTo("refused a (127.0.0.1) VERSION_MISMATCH: node b supports versions 1 to 4"
-            + " of the protocol, and the caller 5 to 6");
+        .isEqualTo("refused a (127.0.0.1) VERSION_MISMATCH: node b supports versions 4 to 5"
+            + " of the protocol, and the caller 6 to 7");
   }
 
   @Test
@@ -140,11 +140,11 @@ class HandshakeTest {
   void agreesOnVersion() throws Exception {
     try (RawEnd end = RawEnd.connect(b.localAddress())) {
       Frame welcome = end.enter(hello().setMinVersion(1).setMaxVersion(9));
-      assertThat(welcome.header(Welcome.parser()).getVersion()).isEqualTo(4);
+      assertThat(welcome.header(Welcome.parser()).getVersion()).isEqualTo(5);
     }
     try (RawEnd end = RawEnd.connect(b.localAddress())) {
-      Frame welcome = end.enter(hello().setMinVersion(1).setMaxVersion(1));
-      assertThat(welcome.header(Welcome.parser()).getVersion()).isEqualTo(1);
+      Frame welcome = end.enter(hello().setMinVersion(1).setMaxVersion(4));
+      assertThat(welcome.header(Welcome.parser()).getVersion()).isEqualTo(4);
     }
   }
 

@@ -20,6 +20,7 @@ import io.quorate.transport.netty.codec.Frame;
 import io.quorate.transport.netty.codec.FrameDecoder;
 import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.codec.MessageFrames;
+import io.quorate.transport.netty.codec.Versions;
 import io.quorate.transport.netty.codec.Wire;
 import io.quorate.transport.netty.connection.DialFailure;
 import io.quorate.transport.netty.events.ConnectionEvents;
@@ -170,7 +171,7 @@ public final class RawEnd implements Closeable {
     send(
         FrameType.WELCOME,
         Welcome.newBuilder()
-            .setVersion(1)
+            .setVersion(Versions.OWN.max())
             .setClusterId(cluster)
             .setNodeId(self.value())
             .build());

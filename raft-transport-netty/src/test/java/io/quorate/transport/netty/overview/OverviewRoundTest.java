@@ -42,7 +42,7 @@ class OverviewRoundTest {
 
   private final Queue<Runnable> answers = new ArrayDeque<>();
   private final Map<String, Integer> requests = new TreeMap<>();
-  private final Set<String> older = new HashSet<>();
+  private final Set<String> refusing = new HashSet<>();
 
   /** Number of requests after which a server falls silent. */
   private final Map<String, Integer> limits = new HashMap<>();
@@ -90,7 +90,7 @@ class OverviewRoundTest {
 
   private ClientResponse answer(String host, long group, ClientRequest.Action action) {
     if (action instanceof ClientRequest.ListGroupsOf relayed) {
-      String source = older.contains(host) ? host : "c";
+      String source = refusing.contains(host) ? host : "c";
       return answer(source, group, new ClientRequest.ListGroups(relayed.limit()));
     }
     NodeId self = NodeId.of(host.substring(0, 1));
@@ -114,12 +114,8 @@ class OverviewRoundTest {
             List.of(),
             null),
         new Health(true, true, "", List.of())));
-    if (!(action instanceof ClientRequest.ListGroups list)) {
-      return group == 0 || host.equals("stranger")
-          ? ClientResponse.of(Outcome.TRY_AGAIN, "no such group")
-          : new ClientResponse(Outcome.DONE, 0, 0, report);
-    }
-    if (older.contains(host)) {
+    ClientRequest.ListGroups list = (ClientRequest.ListGroups) action;
+    if (refusing.contains(host)) {
       return ClientResponse.of(Outcome.REFUSED, "the kind 14 of request is unknown");
     }
     SortedMap<GroupId, Bytes> reports = new TreeMap<>();
@@ -139,34 +135,6 @@ class OverviewRoundTest {
     assertThat(overview.groups().values()).hasSize(GROUPS).allMatch(all -> all.size() == 3);
     assertThat(requests).isEqualTo(Map.of("a", 3, "a.alias", 1, "b", 3, "c", 3));
     assertThat(overview.silent()).isEmpty();
-  }
-
-  @Test
-  void asksAnOlderServerAboutTheGroupsOfTheOthers() {
-    older.add("b");
-
-    Overview overview = run(null, "b:1", "a:1");
-
-    assertThat(overview.groups().values()).hasSize(GROUPS).allMatch(all -> all.size() == 3);
-    assertThat(overview.older()).containsExactly(NodeId.of("b"));
-    assertThat(requests).containsEntry("b", GROUPS + 2);
-    assertThat(mostOpen).isLessThan(70);
-  }
-
-  @Test
-  void reportsAnOlderServerThatRunsOnlyOtherGroups() {
-    older.addAll(List.of("b", "b.alias", "stranger"));
-
-    assertThat(run(null, "a:1", "b:1", "b.alias:1", "stranger:1").unidentified())
-        .containsExactly(NodeAddress.of("stranger:1"));
-  }
-
-  @Test
-  void findsOneGroupAmongOlderServers() {
-    older.addAll(List.of("a", "b", "c"));
-
-    assertThat(run(new GroupId(7), "a:1").addressesOf(new GroupId(7))).hasSize(3);
-    assertThat(run(null, "a:1").groups()).isEmpty();
   }
 
   @Test
@@ -214,7 +182,7 @@ class OverviewRoundTest {
   @Test
   void aMemberStaysSilentAfterARefusalAndAnIncompleteList() {
     Overview direct = withoutC(null);
-    older.add("a");
+    refusing.add("a");
     limits.put("b", 2);
     RelayRound.Result result = finish(RelayRound.start(this::ask, direct, null));
 

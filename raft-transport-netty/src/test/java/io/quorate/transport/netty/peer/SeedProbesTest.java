@@ -12,7 +12,6 @@ import io.quorate.model.ClusterView;
 import io.quorate.model.GroupId;
 import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
-import io.quorate.transport.netty.codec.Versions;
 import io.quorate.transport.netty.connection.Connection;
 import io.quorate.transport.netty.handshake.HandshakeAcceptor.CallingNode;
 import io.quorate.transport.netty.handshake.LocalEnd;
@@ -39,7 +38,7 @@ class SeedProbesTest {
     channel.finishAndReleaseAll();
   }
 
-  private AcceptedGroups ask(int version, NodeId... seeds) {
+  private AcceptedGroups ask(NodeId... seeds) {
     ClusterConfiguration voters = ClusterConfiguration.ofVoters(List.of(seeds));
     LocalEnd end =
         RawEnd.localEnd("cluster", new ClusterView(A, ClusterNumber.UNKNOWN, 2, voters, true));
@@ -47,7 +46,6 @@ class SeedProbesTest {
         A, end.settings(), end.address(), end.clusters(), end.events(), end.callers(), holds::add);
     channel.freezeTime();
     Connection connection = new Connection(channel);
-    connection.agreeOn(version);
     CallingNode caller =
         new CallingNode(B, Lane.LANE_CONSENSUS, null, local.clusters().commonWith(B, null), true);
     AcceptedGroups groups = new AcceptedGroups(connection, caller, local);
@@ -67,7 +65,7 @@ class SeedProbesTest {
   @Test
   @DisplayName("a group is held until the connected server answers that it has no cluster")
   void holdsUntilDenied() {
-    AcceptedGroups groups = ask(Versions.EXTENSIONS, A);
+    AcceptedGroups groups = ask(A);
     assertThat(holdsWithin(250)).isOne();
     groups.introduce(GroupIntroduction.newBuilder().setClusterLow(7).build());
     assertThat(holdsWithin(5000)).isEqualTo(5);
@@ -80,21 +78,14 @@ class SeedProbesTest {
   @Test
   @DisplayName("a prompt denial does not delay a new group")
   void promptDenial() {
-    ask(Versions.EXTENSIONS, A).introduce(GroupIntroduction.getDefaultInstance());
-    assertThat(holdsWithin(5000)).isZero();
-  }
-
-  @Test
-  @DisplayName("no group waits for a server of a release that does not answer")
-  void earlierRelease() {
-    ask(Versions.EXTENSIONS - 1, A);
+    ask(A).introduce(GroupIntroduction.getDefaultInstance());
     assertThat(holdsWithin(5000)).isZero();
   }
 
   @Test
   @DisplayName("another seed holds no group, and the server learns if that seed lacks the group")
   void otherSeed() {
-    AcceptedGroups groups = ask(Versions.EXTENSIONS, A, B);
+    AcceptedGroups groups = ask(A, B);
     assertThat(channel.outboundMessages()).as("the question").isNotEmpty();
     assertThat(holdsWithin(5000)).isZero();
     groups.introduce(
