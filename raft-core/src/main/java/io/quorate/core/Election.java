@@ -24,7 +24,6 @@ final class Election {
   private final LeaderLog leaderLog;
   private final Applying applying;
   private final VoteResponseHints voteHints;
-  private final ForkTermJump jump;
 
   /** Leader that this server forgot last, or null. */
   private @Nullable NodeId gone;
@@ -42,7 +41,6 @@ final class Election {
     this.leaderLog = leaderLog;
     this.applying = applying;
     this.voteHints = voteHints;
-    this.jump = new ForkTermJump(state);
   }
 
   /** Handles the end of the election timeout. */
@@ -172,7 +170,6 @@ final class Election {
   private void askForPreVotes(PreCandidate preCandidate) {
     askAgainAt = state.now + 2 * state.options.heartbeatInterval();
     for (NodeId voter : state.otherVoters()) {
-      jump.ask(voter);
       if (!preCandidate.tally().contains(voter)) {
         state.send(
             new PreVote(state.logId, state.self, voter, state.currentTerm + 1, state.log.last()));
@@ -211,7 +208,7 @@ final class Election {
    * @param transfer whether the leader asked for this election, so that voters do not protect it
    */
   private void campaign(boolean transfer) {
-    state.enterTerm(jump.nextTerm());
+    state.enterTerm(ForkTermJump.nextTerm(state));
     state.votedFor = state.self;
     isByTransfer = transfer;
     state.timer.extension.onVoted(state.now);
@@ -234,11 +231,7 @@ final class Election {
     }
   }
 
-  /**
-   * Repeats the requests for votes with doubling pauses, for one election timeout. Each of them
-   * restarts the timer of a voter up to preview 5, so a candidate that hears no answers must not go
-   * on for ever.
-   */
+  /** Repeats the requests for votes with doubling pauses, for one election timeout. */
   private void askAgain(Candidate candidate) {
     long waited = state.now - askedAt;
     long timeout = state.options.electionTimeout();
@@ -263,7 +256,6 @@ final class Election {
   }
 
   void onPreVoteResponse(PreVoteResponse response) {
-    jump.onPreVoteResponse(response);
     voteHints.noteRemoval(response);
     voteHints.note(response.from(), response.diskId());
     if (response.granted()) {
@@ -287,9 +279,6 @@ final class Election {
   private void onPreVoteCounted(PreCandidate preCandidate) {
     switch (preCandidate.tally().outcome(state.configuration())) {
       case WON -> {
-        if (jump.awaits(state.otherVoters())) {
-          return;
-        }
         state.timer.restart();
         campaign(false);
       }

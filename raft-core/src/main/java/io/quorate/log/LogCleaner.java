@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * <p>With enough space, the writer does not wait for reads that fall behind, because all groups
  * would slow down to the rate of random reads. Records are decoded and not copied as they are,
  * because reads and fsyncs take most of the time, and small records would not be merged. A log is
- * copied up to its last entry, because older releases expect positions to rise with indexes.
+ * copied up to its last entry, because positions must rise with indexes.
  *
  * <p>Design: {@code docs/design/storage.md}.
  */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.repair;
 
+import io.quorate.core.log.FailedCommandList;
 import io.quorate.directory.ServerDirectory;
 import io.quorate.log.SegmentLog;
 import io.quorate.log.StoppedLog;
@@ -12,7 +13,6 @@ import io.quorate.model.LogEntry;
 import io.quorate.model.RecoveredLog;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.runtime.feature.Extensions;
-import io.quorate.runtime.storage.FailedCommandListWriter;
 import io.quorate.snapshot.StoppedSnapshots;
 import io.quorate.spi.LogOutline;
 import io.quorate.spi.LogStorage;
@@ -101,7 +101,8 @@ public final class DamagedLogTruncation {
       last += entries.size();
     }
     EntryId end = new EntryId(last, LogOutline.termAt(whole.recover(group).orElseThrow(), last));
-    HardState state = FailedCommandListWriter.in(log).withoutEntriesAfter(end, diskId);
+    HardState state =
+        log.hardState().leavingOut(FailedCommandList.whole(log)).withoutEntriesAfter(end, diskId);
     whole.writeWithFacts(
         List.of(new LogWrite(group, state, null, 0, List.of())),
         Map.of(group, damaged.facts(group)));

@@ -210,8 +210,7 @@ final class EffectHandler<C, R> {
     if (weight > 0) {
       parts.coalescing.onEntries();
     }
-    parts.server.log.write(
-        coreHandle, persist, urgencyOf(persist, weight), parts.apply.guardsFailures());
+    parts.server.log.write(coreHandle, persist, urgencyOf(persist, weight));
   }
 
   private Urgency urgencyOf(Effect.Persist persist, long weight) {

@@ -401,7 +401,6 @@ public sealed class ServerRuntime permits SingleNodeServer {
   void finishWrites(GroupId group, CompletableFuture<Void> written) {
     // The last inputs of the loop may have told the transport about the group again.
     leaveNetwork(group);
-    parts.log.onClosed(group);
     parts.log.finishWrites(written);
   }
 

@@ -54,7 +54,6 @@ final class SingleNodeServer extends ServerRuntime {
   @Override
   void finishWrites(GroupId group, CompletableFuture<Void> written) {
     parts().pings.post(new MemberPings.Members(group, List.of()));
-    parts().log.onClosed(group);
     written.complete(null);
   }
 

@@ -393,7 +393,7 @@ class OpenCommandsTest {
   }
 
   @Test
-  @DisplayName("C11: a server of preview 2 that asks for a snapshot takes its successes back")
+  @DisplayName("C11: a server that asks for a snapshot takes its successes back")
   void wrongStateOfOldServer() {
     Server server = new Server().becomeLeader();
     server.propose("create");

@@ -5,7 +5,6 @@ import static io.quorate.core.Server.A;
 import static io.quorate.core.Server.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.api.CoreOptions;
 import io.quorate.core.api.ForceRequest;
 import io.quorate.core.api.Input;
 import io.quorate.message.Message;
@@ -27,10 +26,6 @@ class TermJumpTest {
 
   /** Returns a server whose log ends with a forced configuration, and then with these terms. */
   private static Server forked(long term, long... later) {
-    return forked(Server.options(), term, later);
-  }
-
-  private static Server forked(CoreOptions base, long term, long... later) {
     long[] terms = new long[2 + later.length];
     terms[0] = term - 1;
     terms[1] = term;
@@ -39,15 +34,15 @@ class TermJumpTest {
     HardState current = new HardState(
         terms[terms.length - 1], null, 0, 0, 0, 0, List.of(), state.cluster(), state.fork(), 0);
     return new Server(
-        base.with(options -> options.preVote = true), Server.storedLog(current, terms));
+        Server.options().with(options -> options.preVote = true), Server.storedLog(current, terms));
   }
 
-  /** Lets b grant all pre-votes and c those up to a term. Returns the term afterwards. */
-  private static long elect(Server server, long clock, long accepted) {
+  /** Lets b grant its pre-vote, while c is silent. Returns the term afterwards. */
+  private static long elect(Server server, long clock) {
     server.step(new Input.ClockRead(clock));
     server.step(new Input.ElectionTimeout());
     for (Message message : Server.sent(server.settle())) {
-      if (message instanceof PreVote asked && (asked.to().equals(B) || asked.term() <= accepted)) {
+      if (message instanceof PreVote asked && asked.to().equals(B)) {
         server.receive(new PreVoteResponse(asked.log(), asked.to(), A, asked.term(), true, 0, 0));
       }
     }
@@ -64,67 +59,22 @@ class TermJumpTest {
   @DisplayName("the first election takes its term from the clock, and later ones count on")
   void clock() {
     Server server = forked(2);
-    assertThat(elect(server, CLOCK, Long.MAX_VALUE)).isEqualTo(CLOCK);
+    assertThat(elect(server, CLOCK)).isEqualTo(CLOCK);
     server.settle();
-    assertThat(elect(server, 2 * CLOCK, Long.MAX_VALUE)).isEqualTo(CLOCK + 1);
-  }
-
-  @Test
-  @DisplayName("the jump is short if a voter of an earlier release ignores a long one")
-  void earlierRelease() {
-    Server server = forked(2);
-    assertThat(elect(server, CLOCK, 2 + Message.MAX_TERM_STEP)).isEqualTo(2);
-    server.now += Server.T;
-    assertThat(elect(server, CLOCK, 2 + Message.MAX_TERM_STEP))
-        .isEqualTo(2 + ForkTermJump.SHORT_JUMP);
-  }
-
-  @Test
-  @DisplayName("a voter whose high pre-vote was lost is asked again")
-  void lostQuestion() {
-    Server server = forked(2);
-    assertThat(elect(server, CLOCK, 2 + Message.MAX_TERM_STEP)).isEqualTo(2);
-
-    server.pass(Server.T / 2);
-    for (Message message : Server.sent(server.settle())) {
-      server.receive(
-          new PreVoteResponse(message.log(), message.to(), A, message.term(), true, 0, 0));
-    }
-    server.now += Server.T;
-    assertThat(elect(server, CLOCK, 0)).isEqualTo(CLOCK);
-  }
-
-  @Test
-  @DisplayName("a silent voter delays the jump by an election timeout")
-  void silentVoter() {
-    Server server = forked(2);
-    assertThat(elect(server, CLOCK, 0)).isEqualTo(2);
-    server.now += Server.T;
-    assertThat(elect(server, CLOCK, 0)).isEqualTo(CLOCK);
-  }
-
-  @Test
-  @DisplayName(
-      "without election timers, the candidate does not wait, because nobody would ask again")
-  void withoutTimers() {
-    assertThat(elect(
-            forked(Server.options().with(options -> options.electionTimers = false), 2), CLOCK, 0))
-        .isEqualTo(CLOCK);
+    assertThat(elect(server, 2 * CLOCK)).isEqualTo(CLOCK + 1);
   }
 
   @Test
   @DisplayName("a server that does not know its clock counts on")
   void withoutClock() {
-    assertThat(elect(forked(2), 0, Long.MAX_VALUE)).isEqualTo(3);
+    assertThat(elect(forked(2), 0)).isEqualTo(3);
   }
 
   @Test
   @DisplayName("a wrong clock neither lowers the terms nor uses them up")
   void wrongClocks() {
-    assertThat(elect(forked(CLOCK), 1000, Long.MAX_VALUE))
-        .isEqualTo(CLOCK + ForkTermJump.SHORT_JUMP);
-    assertThat(elect(forked(2), Message.MAX_COUNT, Long.MAX_VALUE))
-        .isEqualTo(ForceRequest.MAX_TERM);
+    assertThat(elect(forked(CLOCK), 1000)).isEqualTo(CLOCK + ForkTermJump.SHORT_JUMP);
+    assertThat(elect(forked(2), Message.MAX_COUNT)).isEqualTo(ForceRequest.MAX_TERM);
   }
 
   @Test

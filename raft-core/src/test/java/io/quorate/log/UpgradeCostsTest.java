@@ -23,17 +23,21 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** The costs of a log as preview 4 leaves it: without index files, and with short runs. */
+/** The costs of a log without index files. One that preview 4 has stored also has short runs. */
 class UpgradeCostsTest {
   private static final int SEGMENT = 1 << 20;
 
   private final FaultyDisk disk = new FaultyDisk(new SplittableRandom(1));
 
   /** Writes about eight segments, which group 0 fills, and opens them without index files. */
-  private SegmentLog withoutIndexFiles(BusyGroups groups) throws IOException {
+  private SegmentLog withoutIndexFiles(BusyGroups groups, boolean hasShortRuns) throws IOException {
     SegmentLog log = SegmentLog.open(disk.start(), SEGMENT);
     for (int turn = 0; turn < 24; turn++) {
       log.write(groups.turn());
+      if (hasShortRuns) {
+        // A truncation begins a run.
+        log.write(List.of(groups.truncate(1, 1), groups.truncate(2, 1)));
+      }
       log.write(List.of(groups.append(0, 300 << 10)));
     }
     log.write(groups.turn());
@@ -43,9 +47,9 @@ class UpgradeCostsTest {
   }
 
   /** Compacts group 0 and cleans the log. Returns the most bytes that one call has read. */
-  private long largestReadOfCleaner(int count) throws IOException {
+  private long largestReadOfCleaner(int count, boolean hasShortRuns) throws IOException {
     BusyGroups groups = new BusyGroups(count);
-    SegmentLog log = withoutIndexFiles(groups);
+    SegmentLog log = withoutIndexFiles(groups, hasShortRuns);
     long before = disk.readBytes();
     log.write(List.of(groups.compact(0, 1)));
     long largest = disk.readBytes() - before;
@@ -62,20 +66,20 @@ class UpgradeCostsTest {
   @Test
   @DisplayName("the cleaner reads short runs at their positions")
   void cleansShortRuns() throws IOException {
-    assertThat(largestReadOfCleaner(3)).isLessThan(SEGMENT / 2);
+    assertThat(largestReadOfCleaner(3, /* hasShortRuns= */ true)).isLessThan(SEGMENT / 2);
   }
 
   @Test
   @DisplayName("the cleaner scans only a few long runs in one call")
   void cleansLongRuns() throws IOException {
-    assertThat(largestReadOfCleaner(40)).isLessThan(4 * SEGMENT);
+    assertThat(largestReadOfCleaner(40, /* hasShortRuns= */ false)).isLessThan(4 * SEGMENT);
   }
 
   @Test
   @DisplayName("a read of short runs scans no segment")
   void readsShortRuns() throws IOException {
     BusyGroups groups = new BusyGroups(3);
-    SegmentLog log = withoutIndexFiles(groups);
+    SegmentLog log = withoutIndexFiles(groups, /* hasShortRuns= */ true);
     long before = disk.readBytes();
     groups.verify(log, 1, Long.MAX_VALUE);
     assertThat(disk.readBytes() - before).isLessThan(SEGMENT / 4);

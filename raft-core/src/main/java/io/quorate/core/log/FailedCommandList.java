@@ -14,15 +14,7 @@ import java.util.TreeSet;
  * so a long list is abbreviated. It then begins with a <i>mark</i>: a command that stands twice.
  * The mark stands for every failed command whose outcome is not later in the log than its own.
  *
- * <p>The mark never passes the outcome of a command that the state may contain. Preview 3 takes it
- * for one command.
- *
- * <p>A start and {@code close()} write the whole list. After a crash, preview 3 would show the
- * unlisted commands in its change feed, and would keep their idempotency keys and diverge. So a
- * group with a {@code DurableStateMachine} or with keys writes the required stored fact 1001
- * together with its first mark, and {@code close()} removes it. In between, preview 3 refuses the
- * log. A state machine that only has {@code lastApplied()} and no keys gets no fact, because
- * preview 2 can run it, and cannot open a log that has had a fact.
+ * <p>The mark never passes the outcome of a command that the state may contain.
  *
  * <p>Design: {@code docs/design/commands.md}.
  */
@@ -89,6 +81,9 @@ public final class FailedCommandList {
 
   /** Returns all commands that the hard state of this log leaves out, in order. */
   public static List<Long> whole(RecoveredLog log) {
+    if (!isAbbreviated(log.hardState().leftOut())) {
+      return log.hardState().leftOut();
+    }
     FailedCommandOutcomes outcomes = new FailedCommandOutcomes();
     log.controlEntries().forEach(outcomes::append);
     return whole(log.hardState().leftOut(), outcomes);

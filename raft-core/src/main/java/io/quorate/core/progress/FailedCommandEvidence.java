@@ -35,7 +35,7 @@ public final class FailedCommandEvidence {
     applied = Math.max(applied, reached);
     if (report.needsSnapshot()) {
       wrong = Math.max(wrong, reached);
-      vouched = 0; // A server of preview 2 reports the later commands until it asks for a snapshot.
+      vouched = 0; // A wrong state proves nothing about the commands that it has applied.
     } else if (reached >= vouched && matchIndex >= vouchedWith) {
       vouched = reached;
       vouchedWith = matchIndex;

@@ -10,9 +10,8 @@ import org.jspecify.annotations.Nullable;
  * to a member, and its first message names the end of its log. So a configuration before that index
  * proves no removal, although a server that catches up reads many that lack it.
  *
- * <p>The leader's commit index would not do, because a heartbeat of an earlier release names only
- * what the follower has. The index is not stored, because a new fact in the log would prevent a
- * rollback.
+ * <p>The leader's commit index would not do, because a heartbeat may name only what the follower
+ * has. The index is not stored.
  */
 public final class LastAdmission {
   private @Nullable NodeId leader;

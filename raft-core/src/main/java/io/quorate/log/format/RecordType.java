@@ -25,7 +25,7 @@ public enum RecordType {
 
   /**
    * The facts of a group, after its state or its last write in the batch. Only a group that has or
-   * had facts gets this record, so older releases can open all other logs.
+   * had facts gets this record.
    */
   FACTS(7);
 

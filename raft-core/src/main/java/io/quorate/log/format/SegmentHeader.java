@@ -34,10 +34,7 @@ public record SegmentHeader(long number, List<SegmentName> earlier, Map<Long, Lo
    */
   private static final int FORMAT = 3;
 
-  /**
-   * Format of a segment whose header has gaps, which preview 2 would take for damage. All other
-   * records are those of format 3.
-   */
+  /** Format of a segment whose header has gaps. All other records are those of format 3. */
   private static final int FORMAT_WITH_GAPS = 4;
 
   /** Returns the largest size of the record if there are so many earlier segments. */

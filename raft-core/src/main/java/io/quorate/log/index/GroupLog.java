@@ -153,7 +153,7 @@ public final class GroupLog {
    * @param after log after the write
    * @param blocks places of the new entries
    */
-  void apply(LogWrite write, RecoveredLog after, List<Block> blocks, ScatterLimit scatterLimit) {
+  void apply(LogWrite write, RecoveredLog after, List<Block> blocks) {
     if (write.base() != null || write.truncateFrom() > 0) {
       removeEntries(LogOutline.after(
           log, new LogWrite(write.group(), null, write.base(), write.truncateFrom(), List.of())));
@@ -170,7 +170,7 @@ public final class GroupLog {
       addedEntries += block.entries();
       addedBytes += block.bytes();
     }
-    sparseIndex.add(blocks, anchorNeeded, scatterLimit);
+    sparseIndex.add(blocks, anchorNeeded);
     anchorNeeded &= blocks.isEmpty();
   }
 
@@ -325,7 +325,7 @@ public final class GroupLog {
     if (copy == null) {
       copy = new SparseIndex();
     }
-    copy.add(blocks, true, ScatterLimit.NARROWEST);
+    copy.add(blocks, true);
     Block last = blocks.get(blocks.size() - 1);
     copiedThrough = last.firstIndex() + last.entries() - 1;
   }

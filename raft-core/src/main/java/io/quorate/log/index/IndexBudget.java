@@ -38,11 +38,6 @@ public record IndexBudget(long bytes, long segmentBytes) {
     return Math.max(ofGroups, Math.min(positionsInState(), inMemory));
   }
 
-  /** Returns the number of positions with which the {@link ScatterLimit} doubles: at most 4,096. */
-  long positionsPerDoubling() {
-    return Math.max(1, Math.min(positionsInState() / 32, positionsInMemory() / 16));
-  }
-
   private long positionsInState() {
     return segmentBytes / SEGMENT_BYTES_PER_POSITION;
   }

@@ -124,7 +124,7 @@ public final class LogIndex {
   public synchronized void apply(LogWrite write, RecoveredLog after, List<Block> blocks) {
     GroupLog log = groups.computeIfAbsent(write.group(), key -> new GroupLog());
     int before = log.positions();
-    log.apply(write, after, blocks, ScatterLimit.of(positions, budget));
+    log.apply(write, after, blocks);
     positions += log.positions() - before;
     addExtents(write.group(), blocks);
   }

@@ -13,18 +13,17 @@ import java.util.Set;
  * entry and reads on, up to the next anchor's index; these entries are a <i>run</i>. Each segment
  * repeats all anchors, so they are few, and {@link Extents} supply the places between them.
  *
- * <p>The reader of every release ignores truncations and stays in its segment. So a group has an
- * anchor in each segment with its entries, and after each truncation and each piece of a copy. The
- * {@link ScatterLimit} adds anchors for the sake of preview 4.
+ * <p>A reader ignores truncations and stays in its segment. So a group has an anchor in each
+ * segment with its entries, and after each truncation and each piece of a copy.
  *
  * <p>The positions rise with the indexes. So the first anchor names the oldest segment that the
- * group needs, and every release relies on that.
+ * group needs.
  */
 final class SparseIndex {
   /** Size of the group's blocks from which a run gets no further block. */
   static final int FULL_RUN_BYTES = 512 << 10;
 
-  /** A quarter of the distance between the anchors of preview 4. */
+  /** A quarter of the distance between the anchors in a log that has never had extents. */
   private static final int MIN_DENSE_BYTES = 8 << 10;
 
   private long[] indexes = new long[2];
@@ -69,10 +68,10 @@ final class SparseIndex {
   }
 
   /** Notes blocks that follow all others. They get anchors where a run ends. */
-  void add(List<Block> blocks, boolean firstNeedsAnchor, ScatterLimit scatterLimit) {
+  void add(List<Block> blocks, boolean firstNeedsAnchor) {
     boolean isNeeded = firstNeedsAnchor;
     for (Block block : blocks) {
-      if (isNeeded || endsRun(block.position(), scatterLimit)) {
+      if (isNeeded || endsRun(block.position())) {
         add(block.firstIndex(), block.position());
         isNeeded = false;
       }
@@ -80,10 +79,9 @@ final class SparseIndex {
     }
   }
 
-  private boolean endsRun(long position, ScatterLimit scatterLimit) {
+  private boolean endsRun(long position) {
     return Position.segment(positions[size - 1]) != Position.segment(position)
-        || runBytes[size - 1] >= FULL_RUN_BYTES
-        || scatterLimit.endsRun(position - positions[size - 1], runBytes[size - 1]);
+        || runBytes[size - 1] >= FULL_RUN_BYTES;
   }
 
   /** Returns whether a run is not small, and takes a quarter of the file up to the next anchor. */
@@ -119,8 +117,8 @@ final class SparseIndex {
 
   /**
    * Writes the binary form: the number of anchors, the index and position of each, and then the
-   * size of each run. The sizes only guide the {@code LogCleaner}. They end the record, where
-   * preview 2 neither reads nor writes them.
+   * size of each run. The sizes only guide the {@code LogCleaner}. They end the record, and a
+   * record of preview 2 lacks them.
    */
   void write(ByteBuffer target) {
     target.putInt(size);

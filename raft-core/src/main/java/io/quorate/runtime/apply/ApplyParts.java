@@ -123,15 +123,6 @@ public final class ApplyParts<C, R> implements AutomaticEntries.Needs {
     return commands.keyLimits() != null;
   }
 
-  /**
-   * Returns whether preview 3 must refuse the log while it abbreviates the failed commands. That
-   * release would use up their keys, and show them in its change feed. The refusal needs a stored
-   * fact, after which preview 2 cannot open the log. So a group that preview 2 can run gets none.
-   */
-  public boolean guardsFailures() {
-    return durable != null || keys != null || hasKeyLimits();
-  }
-
   @Override
   public long deadline() {
     return commands.deadline();

@@ -31,8 +31,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The digests are in the snapshot store ({@code g0.digests}), without an fsync, ten election
  * timeouts after a change and at {@code close()}, which first takes a last digest if the applier is
- * idle, unless a thread of the library calls it. Losing them loses only the check. Stored facts
- * were rejected, because preview 2 refuses such a log, which would prevent its rollback.
+ * idle, unless a thread of the library calls it. Losing them loses only the check.
  *
  * <p>{@code digestVersion} is a number and not a switch, because a switch would stay on for the
  * next upgrade.

@@ -14,7 +14,9 @@ import java.util.OptionalInt;
  * over them, because its state or its promises would then differ from what the others expect.
  */
 public final class Extensions {
-  /** The stored fact that the hard state of a group may abbreviate its failed commands. */
+  /**
+   * A required fact that previews 4 to 9 leave after a crash. It says nothing that a start needs.
+   */
   public static final int ABBREVIATED_FAILURES = Fields.FIRST_REQUIRED + 1;
 
   private Extensions() {}

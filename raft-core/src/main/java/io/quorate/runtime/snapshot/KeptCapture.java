@@ -29,10 +29,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>adopting the received files, so that the follower writes only once. The follower
  *       acknowledges a snapshot before the restore, and a database changes some files in place, so
  *       a crash or a rollback could find no intact snapshot.
- *   <li>durable captures, because they would pin files across restarts, and older releases would
- *       delete them
- *   <li>a checksum at the end, which saves the first read, because followers of older releases
- *       identify a transfer by its checksum
+ *   <li>durable captures, because they would pin files across restarts
+ *   <li>a checksum at the end, which saves the first read, because followers of preview 9 identify
+ *       a transfer by its checksum
  * </ul>
  */
 final class KeptCapture {

@@ -7,6 +7,7 @@ import io.quorate.DurableStateMachine;
 import io.quorate.StateMachine;
 import io.quorate.TimedStateMachine;
 import io.quorate.core.api.InitialState;
+import io.quorate.core.log.FailedCommandList;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;
 import io.quorate.model.DiskOrigin;
@@ -22,7 +23,6 @@ import io.quorate.runtime.apply.SessionReplay;
 import io.quorate.runtime.context.FailedBatch;
 import io.quorate.runtime.feature.Extensions;
 import io.quorate.runtime.snapshot.SnapshotContent;
-import io.quorate.runtime.storage.FailedCommandListWriter;
 import io.quorate.runtime.storage.ServerResources;
 import io.quorate.runtime.storage.SharedLog;
 import io.quorate.runtime.trigger.SnapshotTrigger.Backlog;
@@ -84,7 +84,7 @@ public final class StoredState {
       throws IOException {
     Extensions.requireKnownFacts(group, resources.storage().facts(group));
     RecoveredLog log = recover(random, checkNewGroup);
-    log = recordLeftOut(log, FailedCommandListWriter.in(log).leftOut());
+    log = recordLeftOut(log, FailedCommandList.whole(log));
     return restore(log, ClusterNumber.draw(random));
   }
 

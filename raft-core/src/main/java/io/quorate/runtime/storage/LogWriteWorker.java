@@ -6,7 +6,6 @@ import io.quorate.core.api.Input;
 import io.quorate.message.Message;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
-import io.quorate.model.HardState;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.FailedBatch;
 import io.quorate.runtime.metrics.SyncMeter;
@@ -31,17 +30,13 @@ import java.util.concurrent.CompletableFuture;
  */
 final class LogWriteWorker implements Workers.Handler<LogWriteWorker.Task> {
   /** A task for the writer. */
-  sealed interface Task permits Write, BatchNote, Closed, Barrier {}
+  sealed interface Task permits Write, BatchNote, Barrier {}
 
   /** A write of one group. */
-  record Write(CoreHandle coreHandle, Persist persist, Urgency urgency, boolean guardsFailures)
-      implements Task {}
+  record Write(CoreHandle coreHandle, Persist persist, Urgency urgency) implements Task {}
 
   /** The failed batch that the next start of a group must know. */
   record BatchNote(GroupId group, FailedBatch batch) implements Task {}
-
-  /** The node of a group is closed, and has queued all its writes. */
-  record Closed(GroupId group) implements Task {}
 
   /** A future that completes when all earlier writes are durable or have failed. */
   record Barrier(CompletableFuture<Void> reached) implements Task {}
@@ -51,7 +46,6 @@ final class LogWriteWorker implements Workers.Handler<LogWriteWorker.Task> {
   private final DiskMonitor disk;
   private final SyncMeter syncs;
   private final Workers workers;
-  private final FailedCommandListWriter failedCommandList;
 
   LogWriteWorker(
       LogStorage storage,
@@ -64,7 +58,6 @@ final class LogWriteWorker implements Workers.Handler<LogWriteWorker.Task> {
     this.disk = disk;
     this.syncs = syncs;
     this.workers = workers;
-    this.failedCommandList = new FailedCommandListWriter(storage);
   }
 
   @Override
@@ -80,7 +73,6 @@ final class LogWriteWorker implements Workers.Handler<LogWriteWorker.Task> {
     write(writes);
     sendPromises(writes);
     workers.carry(() -> report(writes));
-    writeForClosed(tasks);
     passBarriers(tasks);
     return checkDisk();
   }
@@ -96,20 +88,6 @@ final class LogWriteWorker implements Workers.Handler<LogWriteWorker.Task> {
     } catch (Throwable e) {
       throw new NodeFailure("writing the log failed", e);
     }
-  }
-
-  private void writeForClosed(List<Task> tasks) throws NodeFailure {
-    List<LogWrite> batch = new ArrayList<>();
-    try {
-      for (Task task : tasks) {
-        if (task instanceof Closed closed) {
-          failedCommandList.lastWrite(closed.group).ifPresent(batch::add);
-        }
-      }
-    } catch (IOException e) {
-      throw new NodeFailure("writing the log failed", e);
-    }
-    writeBatch(batch);
   }
 
   private synchronized long checkDisk() throws NodeFailure {
@@ -133,25 +111,19 @@ final class LogWriteWorker implements Workers.Handler<LogWriteWorker.Task> {
     List<LogWrite> batch = new ArrayList<>(writes.size());
     for (Write write : writes) {
       Persist persist = write.persist;
-      HardState hardState = persist.hardState();
       if (!persist.isBarrier()) {
-        failedCommandList.onWrite(write.coreHandle.id(), hardState, write.guardsFailures);
         batch.add(new LogWrite(
             write.coreHandle.id(),
-            hardState,
+            persist.hardState(),
             persist.base(),
             persist.truncateFrom(),
             persist.entries()));
       }
     }
-    writeBatch(batch);
-  }
-
-  private void writeBatch(List<LogWrite> batch) throws NodeFailure {
     if (!batch.isEmpty()) {
       try {
         synchronized (this) {
-          writeAndMeasure(batch, failedCommandList.takeFacts());
+          writeAndMeasure(batch, Map.of());
         }
       } catch (Throwable e) {
         throw new NodeFailure("writing the log failed", e);

@@ -96,11 +96,9 @@ public final class SharedLog {
    * Queues a write of a core, which learns when the write is durable.
    *
    * @param urgency how soon the core must learn that
-   * @param guardsFailures whether the group needs the fact of {@link FailedCommandListWriter}
    */
-  public void write(
-      CoreHandle coreHandle, Effect.Persist persist, Urgency urgency, boolean guardsFailures) {
-    writer.post(new LogWriteWorker.Write(coreHandle, persist, urgency, guardsFailures));
+  public void write(CoreHandle coreHandle, Effect.Persist persist, Urgency urgency) {
+    writer.post(new LogWriteWorker.Write(coreHandle, persist, urgency));
   }
 
   /** Writes for a node that starts, and waits until the write is durable. */
@@ -111,11 +109,6 @@ public final class SharedLog {
   /** Queues a write that replaces the failed batch of a group, if the storage keeps facts. */
   public void note(GroupId group, FailedBatch batch) {
     writer.post(new LogWriteWorker.BatchNote(group, batch));
-  }
-
-  /** Queues the last write of a node whose loop has ended. */
-  public void onClosed(GroupId group) {
-    writer.post(new LogWriteWorker.Closed(group));
   }
 
   /** Completes the future when all queued writes are durable or have failed. */

@@ -31,7 +31,7 @@ class GroupLogTest {
       assertThat(log.scatteredTail(256 << 10)).isNull();
       LogWrite write = TestLogs.append(new LogEntry(index, 1, EntryKind.COMMAND, Bytes.EMPTY));
       Block block = new Block(index, 1, Position.of(index, 0), index <= 4 ? 400_000 : 1_000);
-      log.apply(write, LogOutline.after(log.log(), write), List.of(block), ScatterLimit.NARROWEST);
+      log.apply(write, LogOutline.after(log.log(), write), List.of(block));
     }
 
     assertThat(log.scatteredTail(256 << 10)).isEqualTo(new GroupLog.Tail(8, 8_000));
@@ -46,7 +46,7 @@ class GroupLogTest {
       LogWrite write =
           TestLogs.append(new LogEntry(index, 1, EntryKind.OUTCOME, outcome.toBytes()));
       Block block = new Block(index, 1, Position.of(1, 1100 * index), 1100);
-      log.apply(write, LogOutline.after(log.log(), write), List.of(block), ScatterLimit.NARROWEST);
+      log.apply(write, LogOutline.after(log.log(), write), List.of(block));
     }
 
     assertThat(log.nextToCopy(1024, 8192).cost()).isGreaterThan(log.state().remaining() / 2);
@@ -55,12 +55,11 @@ class GroupLogTest {
   @Test
   @DisplayName("a round, during which the groups write its cost, costs no more if entries scatter")
   void costOfScatteredEntries() {
-    ScatterLimit ofLargeIndex = ScatterLimit.of(45_056, IndexBudget.unlimited(64 << 20));
     GroupLog log = new GroupLog();
     for (long index = 1; index <= 2_000; index++) {
       LogWrite write = TestLogs.append(new LogEntry(index, 1, EntryKind.COMMAND, Bytes.EMPTY));
       Block block = new Block(index, 1, Position.of(1 + index / 200, index % 200 * 312_000), 176);
-      log.apply(write, LogOutline.after(log.log(), write), List.of(block), ofLargeIndex);
+      log.apply(write, LogOutline.after(log.log(), write), List.of(block));
     }
 
     assertThat(log.copyCost(4 << 20)).isLessThan(log.liveBytes() * 11 / 10);
@@ -85,7 +84,7 @@ class GroupLogTest {
       List<Block> blocks = write.entries().stream()
           .map(entry -> new Block(entry.index(), 1, Position.of(1, 200 * entry.index()), 200))
           .toList();
-      log.apply(write, LogOutline.after(log.log(), write), blocks, ScatterLimit.NARROWEST);
+      log.apply(write, LogOutline.after(log.log(), write), blocks);
 
       assertThat(log.stateBytes()).isEqualTo(log.state().remaining());
     }

@@ -33,9 +33,7 @@ final class MetaFormat {
   static final byte BASE = 'b';
   static final byte PURGED = 'p';
 
-  /**
-   * Tag of a record that only a group with facts has. So older releases can open all other logs.
-   */
+  /** Tag of a record that only a group with facts has. */
   static final byte FACTS = 'f';
 
   /** Tags of all records that each group has. */

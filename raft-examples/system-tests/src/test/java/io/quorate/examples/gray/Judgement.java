@@ -111,7 +111,7 @@ record Judgement(Row row, List<String> sick, Map<String, Records> records, long 
         eachReport(Cluster.SERVERS, report -> !report.findings().contains(". Start ")));
     boolean lacksSpare = row.fault().isHang() || (fails(sick) && !isOnlyReported());
     Predicate<Claim> isTrue = claim -> !(isOutage && !isOnlyReported() && claim.saysServing())
-        && !(isServing && claim.deniesServing())
+        && !(isServing && !claim.saysServing())
         && !(lacksSpare && claim.promisesSpare());
     since.put("5: status", eachClaim(of(Cluster.OUTSIDER).status(), isTrue));
     since.put("5: page", eachClaim(of(Cluster.OUTSIDER).page(), isTrue));
@@ -125,7 +125,7 @@ record Judgement(Row row, List<String> sick, Map<String, Records> records, long 
   private List<Boolean> lastVerdicts(Function<Records, List<Claim>> source) {
     return source.apply(of(Cluster.OUTSIDER)).stream()
         .filter(claim -> claim.at() >= until - WINDOW)
-        .flatMap(claim -> Stream.of(claim.saysServing(), !claim.deniesServing()))
+        .map(Claim::saysServing)
         .toList();
   }
 

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.Codec;
 import io.quorate.cli.Quorate;
-import io.quorate.examples.gray.Records.Claim;
 import io.quorate.transport.netty.RaftClient;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -23,7 +22,6 @@ import java.util.regex.Pattern;
 final class OutsiderMain {
   private static final Pattern SENTENCE =
       Pattern.compile("\"sentence\":\\s*\"(" + Cluster.NAME + " [^\"]*)");
-  private static final Pattern HEALTHY = Pattern.compile("\"healthy\":\\s*(\\w+)");
 
   private OutsiderMain() {}
 
@@ -64,12 +62,8 @@ final class OutsiderMain {
     System.setOut(new PrintStream(output, true, UTF_8));
     Quorate.run("status", "--json", "--cluster", Cluster.NAME, "--server", servers);
     Matcher sentence = SENTENCE.matcher(output.toString(UTF_8));
-    Matcher healthy = HEALTHY.matcher(output.toString(UTF_8));
     if (sentence.find()) {
       Recorder.print("status", sentence.group(1));
-    } else if (healthy.find()) {
-      Recorder.print(
-          "status", Boolean.parseBoolean(healthy.group(1)) ? Claim.NO_PROBLEMS : Claim.PROBLEMS);
     } else {
       Recorder.print("no status", output.toString(UTF_8).replace('\n', ' '));
     }

@@ -17,20 +17,12 @@ record Records(List<Request> requests, List<Report> reports, List<Claim> status,
 
   /** The sentence of {@code quorate status} or of the page. */
   record Claim(long at, String sentence) {
-    // Up to preview 5, the command only says whether there are problems.
-    static final String NO_PROBLEMS = "no problems";
-    static final String PROBLEMS = "problems";
-
     boolean saysServing() {
-      return sentence.contains("is serving") || sentence.equals(NO_PROBLEMS);
-    }
-
-    boolean deniesServing() {
-      return !saysServing() && !sentence.equals(PROBLEMS);
+      return sentence.contains("is serving");
     }
 
     boolean promisesSpare() {
-      return sentence.contains("can lose") || sentence.equals(NO_PROBLEMS);
+      return sentence.contains("can lose");
     }
   }
 

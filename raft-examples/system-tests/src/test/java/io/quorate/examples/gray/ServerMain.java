@@ -30,9 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * A server with its own callers.
- */
+/** A server with its own callers. */
 final class ServerMain implements StateMachine<String, Long> {
   private long delayMillis;
 
