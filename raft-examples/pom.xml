@@ -12,7 +12,7 @@
 
   <artifactId>raft-examples</artifactId>
   <name>Quorate Examples</name>
-  <description>Runnable examples and the benchmark for Quorate; not published.</description>
+  <description>Runnable examples for Quorate; not published.</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -35,10 +35,6 @@
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.hdrhistogram</groupId>
-      <artifactId>HdrHistogram</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -89,16 +85,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <executions>
-          <execution>
-            <!-- The benchmarks use the proxy of the tests. -->
-            <id>default-compile</id>
-            <configuration>
-              <compileSourceRoots>
-                <root>${project.build.sourceDirectory}</root>
-                <root>${maven.multiModuleProjectDirectory}/raft-core/src/fixtures/java/io/quorate/fixtures/proxy</root>
-              </compileSourceRoots>
-            </configuration>
-          </execution>
           <execution>
             <!-- The module system-tests shares these classes. -->
             <id>default-testCompile</id>

@@ -3,8 +3,8 @@ package io.quorate.benchmark;
 
 import static java.util.Objects.requireNonNull;
 
-import io.quorate.examples.bench.engine.ChildJvm;
-import io.quorate.examples.bench.engine.Workspace;
+import io.quorate.benchmark.engine.ChildJvm;
+import io.quorate.benchmark.engine.Workspace;
 import io.quorate.model.NodeId;
 import io.quorate.structures.LockHandle;
 import io.quorate.structures.RemoteStructures;

@@ -2,7 +2,6 @@
 package io.quorate.examples.counter;
 
 import io.quorate.examples.Typed;
-import io.quorate.examples.bench.BenchCommand;
 import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ScopeType;
@@ -13,7 +12,7 @@ import picocli.CommandLine.ScopeType;
     mixinStandardHelpOptions = true,
     scope = ScopeType.INHERIT,
     description = "A counter that survives the loss of any minority of its servers.",
-    subcommands = {DemoCommand.class, NodeCommand.class, ClientCommand.class, BenchCommand.class})
+    subcommands = {DemoCommand.class, NodeCommand.class, ClientCommand.class})
 public final class CounterMain {
   private CounterMain() {}
 

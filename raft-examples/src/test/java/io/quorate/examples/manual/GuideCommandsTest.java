@@ -46,7 +46,6 @@ class GuideCommandsTest {
           "SeatUpgradeTest builds and rehearses the releases",
       "examples demo", "it needs answers within a second; ClusterTest kills and adds servers too",
       "java .*\\.LeaseSimulation", "it takes long, and LeaseSimulationMainTest runs it",
-      "examples bench all.*", "it takes five minutes; BenchCommandTest runs short benchmarks",
       "java .* Stock n1", "it needs a project of its own; ReadmeProgramTest runs it",
       "java .* com\\.example\\..*", "it needs a project of its own; ProjectsTest runs it");
 

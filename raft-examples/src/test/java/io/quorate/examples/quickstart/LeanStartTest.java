@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.Codec;
 import io.quorate.RaftNode;
 import io.quorate.StateMachine;
-import io.quorate.examples.bench.engine.ChildJvm;
+import io.quorate.fixtures.Jvm;
 import io.quorate.fixtures.Steady;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NettyTransport;
@@ -27,25 +27,29 @@ import org.junit.jupiter.api.io.TempDir;
 /** The costly classes that a new JVM must not load before its first write. */
 @Tag("slow")
 class LeanStartTest {
+  private static final String CLASSES = "classes.log";
+
   @Test
   @DisplayName("a start needs no descriptors and no flight recorder, but a later recording works")
-  void defersCostlyClasses(@TempDir Path directory) throws IOException {
-    Path classes = directory.resolve("classes.log");
-    String home = directory.toString();
-    List<String> addresses =
-        List.of(LoopbackPorts.reserveAddress(), LoopbackPorts.reserveAddress());
-    try (ChildJvm<RaftNode<String, String>> jvm = new ChildJvm<>(
-        "servers",
-        List.of("-XX:TieredStopAtLevel=1", "-Xlog:class+load:file=" + classes),
-        ChildJvm.CLASS_PATH,
-        () -> start(home, addresses))) {
-      jvm.call(leader -> leader.propose("first").join().index());
-      assertThat(costlyClasses(classes)).isEmpty();
+  void defersCostlyClasses(@TempDir Path home) throws Exception {
+    Jvm.run(
+        LeanStartTest.class,
+        "-Xlog:class+load:file=" + home.resolve(CLASSES),
+        "-Dhome=" + home,
+        "-Daddresses=" + LoopbackPorts.reserveAddress() + "," + LoopbackPorts.reserveAddress());
+  }
 
-      List<String> events = jvm.call(leader -> recordWrites(leader, Path.of(home, "late.jfr")));
-      assertThat(events).contains("io.quorate.Sync", "io.quorate.Commit");
-      assertThat(costlyClasses(classes)).isNotEmpty();
-    }
+  /** Runs in the new JVM, whose exit code tells whether an assertion has failed. */
+  public static void main(String[] args) throws IOException {
+    String home = System.getProperty("home");
+    Path classes = Path.of(home, CLASSES);
+    var leader = start(home, List.of(System.getProperty("addresses").split(",", -1)));
+    leader.propose("first").join();
+    assertThat(costlyClasses(classes)).isEmpty();
+
+    assertThat(recordWrites(leader, Path.of(home, "late.jfr")))
+        .contains("io.quorate.Sync", "io.quorate.Commit");
+    assertThat(costlyClasses(classes)).isNotEmpty();
   }
 
   private static List<String> costlyClasses(Path log) throws IOException {

@@ -5,14 +5,14 @@ import static io.quorate.benchmark.cluster.Steps.tell;
 
 import io.quorate.benchmark.database.Database;
 import io.quorate.benchmark.database.LargeState;
+import io.quorate.benchmark.engine.ChildJvm;
+import io.quorate.benchmark.engine.LoadResult;
 import io.quorate.benchmark.host.Host;
 import io.quorate.benchmark.host.HostSettings;
 import io.quorate.benchmark.host.Load;
 import io.quorate.benchmark.host.Scenario;
 import io.quorate.benchmark.results.Metric;
 import io.quorate.examples.Directories;
-import io.quorate.examples.bench.engine.ChildJvm;
-import io.quorate.examples.bench.engine.LoadResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,10 +3,10 @@ package io.quorate.benchmark.cluster;
 
 import static io.quorate.benchmark.cluster.Steps.tell;
 
+import io.quorate.benchmark.engine.ChildJvm;
 import io.quorate.benchmark.host.Host;
 import io.quorate.benchmark.host.Load;
 import io.quorate.benchmark.results.Metric;
-import io.quorate.examples.bench.engine.ChildJvm;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.benchmark.cluster;
 
+import io.quorate.benchmark.engine.ChildJvm;
+import io.quorate.benchmark.engine.LoadResult;
 import io.quorate.benchmark.host.Host;
 import io.quorate.benchmark.host.Load;
 import io.quorate.benchmark.results.Metric;
-import io.quorate.examples.bench.engine.ChildJvm;
-import io.quorate.examples.bench.engine.LoadResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

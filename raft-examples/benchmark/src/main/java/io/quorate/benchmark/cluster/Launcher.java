@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.benchmark.cluster;
 
+import io.quorate.benchmark.engine.ChildJvm;
+import io.quorate.benchmark.engine.Workspace;
 import io.quorate.benchmark.host.Host;
 import io.quorate.benchmark.host.HostSettings;
 import io.quorate.benchmark.host.Library;
 import io.quorate.benchmark.host.Scenario;
-import io.quorate.examples.bench.engine.ChildJvm;
-import io.quorate.examples.bench.engine.Workspace;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.benchmark.cluster;
 
+import io.quorate.benchmark.engine.LoadResult;
+import io.quorate.benchmark.engine.Usage;
 import io.quorate.benchmark.host.Load;
 import io.quorate.benchmark.host.Scenario;
 import io.quorate.benchmark.results.Metric;
-import io.quorate.examples.bench.engine.LoadResult;
-import io.quorate.examples.bench.engine.Usage;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.EnumMap;

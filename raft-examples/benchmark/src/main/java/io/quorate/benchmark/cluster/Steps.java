@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.benchmark.cluster;
 
+import io.quorate.benchmark.engine.ChildJvm;
 import io.quorate.benchmark.host.Host;
-import io.quorate.examples.bench.engine.ChildJvm;
 import java.io.IOException;
 import java.io.Serializable;
 import java.time.Duration;

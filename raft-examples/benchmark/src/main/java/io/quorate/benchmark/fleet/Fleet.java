@@ -3,8 +3,8 @@ package io.quorate.benchmark.fleet;
 
 import static java.util.Objects.requireNonNull;
 
-import io.quorate.examples.bench.engine.ChildJvm;
-import io.quorate.examples.bench.engine.Workspace;
+import io.quorate.benchmark.engine.ChildJvm;
+import io.quorate.benchmark.engine.Workspace;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -4,7 +4,7 @@ package io.quorate.benchmark.fleet;
 import io.quorate.Codec;
 import io.quorate.RaftException;
 import io.quorate.RaftServer;
-import io.quorate.examples.bench.engine.ChildJvm;
+import io.quorate.benchmark.engine.ChildJvm;
 import io.quorate.model.NodeId;
 import io.quorate.structures.ConnectionState;
 import io.quorate.structures.RemoteStructures;

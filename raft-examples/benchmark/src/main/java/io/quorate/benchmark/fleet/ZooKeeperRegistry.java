@@ -3,7 +3,7 @@ package io.quorate.benchmark.fleet;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.quorate.examples.bench.engine.ChildJvm;
+import io.quorate.benchmark.engine.ChildJvm;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.benchmark.host;
 
-import io.quorate.examples.bench.engine.ChildMain;
-import io.quorate.examples.bench.engine.LoadLoop;
-import io.quorate.examples.bench.engine.LoadResult;
+import io.quorate.benchmark.engine.ChildMain;
+import io.quorate.benchmark.engine.LoadLoop;
+import io.quorate.benchmark.engine.LoadResult;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 

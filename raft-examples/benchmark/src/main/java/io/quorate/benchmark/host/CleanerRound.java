@@ -2,8 +2,8 @@
 package io.quorate.benchmark.host;
 
 import io.quorate.RaftNode;
+import io.quorate.benchmark.engine.LoadLoop;
 import io.quorate.benchmark.results.Metric;
-import io.quorate.examples.bench.engine.LoadLoop;
 import io.quorate.model.Bytes;
 import java.io.IOException;
 import java.time.Duration;

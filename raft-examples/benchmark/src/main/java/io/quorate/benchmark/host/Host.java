@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.benchmark.host;
 
+import io.quorate.benchmark.engine.LoadLoop;
+import io.quorate.benchmark.engine.LoadResult;
 import io.quorate.benchmark.results.Metric;
-import io.quorate.examples.bench.engine.LoadLoop;
-import io.quorate.examples.bench.engine.LoadResult;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;

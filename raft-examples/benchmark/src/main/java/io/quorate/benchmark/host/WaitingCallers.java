@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.benchmark.host;
 
-import io.quorate.examples.bench.engine.LoadResult;
+import io.quorate.benchmark.engine.LoadResult;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.benchmark.results;
 
-import io.quorate.examples.bench.engine.Figures;
+import io.quorate.benchmark.engine.Figures;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.examples.bench.engine;
+package io.quorate.benchmark.engine;
 
 import java.io.Serializable;
 import org.HdrHistogram.Histogram;
