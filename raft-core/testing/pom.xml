@@ -27,6 +27,13 @@
       <groupId>io.quorate</groupId>
       <artifactId>raft-core</artifactId>
     </dependency>
+    <!-- Only HistoryFile uses it. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-core</artifactId>
+      <version>${jackson.version}</version>
+      <optional>true</optional>
+    </dependency>
 
     <!-- The model checker for the specification in docs/spec. -->
     <dependency>
