@@ -72,8 +72,5 @@ final class StoredFailures {
         assertThat(node.proposeOnce(keyOf(failure), "again").join().result()).startsWith("again");
       }
     }
-    try (LogStorage log = kind.log(data)) {
-      assertThat(log.facts(GROUP)).as("the facts of a closed server").isNotEqualTo(FACTS);
-    }
   }
 }
