@@ -25,8 +25,6 @@ validation:
 hooks:
   - github_markdown.py
   - pages.py
-  - search_index.py
-  - search_worker.py
 
 extra_css: [assets/layout.css]
 
