@@ -9,10 +9,6 @@ copyright: Apache License 2.0
 docs_dir: ..
 site_dir: ../../target/site
 exclude_docs: /site/
-# Only users of early previews need these pages, and the changelog leads to them.
-not_in_nav: |
-  /operate/early-previews.md
-  /operations.md
 use_directory_urls: false
 
 strict: true

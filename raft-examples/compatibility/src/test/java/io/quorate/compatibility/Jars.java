@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 record Jars(String name, List<Path> classPath) {
   static final Path REPOSITORY = Path.of("../..").toAbsolutePath().normalize();
 
-  private static final Path RELEASES = REPOSITORY.resolve("docs/compatibility.md");
+  private static final Path RELEASES = REPOSITORY.resolve("docs/operate/upgrades.md");
   private static final Pattern ROW = Pattern.compile("(?m)^\\| ([^|]+) \\| `([0-9a-f]{7,})` \\|$");
 
   private static @Nullable Jars lastRelease;

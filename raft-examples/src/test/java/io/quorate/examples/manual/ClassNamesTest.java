@@ -46,9 +46,9 @@ class ClassNamesTest {
       "Thumbs.db",
       "Response");
 
-  /** A table whose first column has the names of another library or of an earlier release. */
+  /** A table whose first column has the names of another library. */
   private static final Pattern TRANSLATION = Pattern.compile(
-      "(?m)^\\| (?:[^|\n]+ \\| Quorate|[^|\n]*preview 1[^|\n]* \\| [^|\n]+) \\|\n(?:\\|.*\n)+");
+      "(?m)^\\| [^|\n]+ \\| Quorate \\|\n(?:\\|.*\n)+");
 
   /** The code of the files that declare each type, without comments. */
   private final Map<String, List<String>> declared = new HashMap<>();

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** The table of releases, which the guards read. */
 class ReleasesTest {
-  private static final Path PAGE = Repository.ROOT.resolve("docs/compatibility.md");
+  private static final Path PAGE = Repository.ROOT.resolve("docs/operate/upgrades.md");
   private static final Pattern ROW = Pattern.compile("(?m)^\\| ([^|]+) \\| `([0-9a-f]{7,})` \\|$");
   private static final Pattern FROZEN =
       Pattern.compile("(.*)/src/test/resources/formats/([^/]+)/(?!\\.DS_Store)([^/]+)");
