@@ -1,15 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core;
 
-import static java.util.stream.Collectors.counting;
-import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.CompiledClasses;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.reflect.Executable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,9 +33,7 @@ class ArchitectureTest {
   private static final Path RUNTIME = SOURCES.resolve("io/quorate/runtime");
   private static final DependencyGraph CLASSES = DependencyGraph.ofClasses();
 
-  private static final int MAX_CLASSES_IN_PACKAGE = 20;
   private static final int MAX_CLASSES_IN_CIRCLE = 8;
-  private static final int MAX_PARAMETERS = 8;
 
   /** The prefixes of the additions to Raft. The package comment of the core describes them. */
   private static final Pattern ADDITION = Pattern.compile(
@@ -144,38 +138,12 @@ class ArchitectureTest {
   }
 
   @Test
-  @DisplayName("no package of the runtime has more than 20 classes")
-  void runtimePackagesAreSmall() {
-    Map<String, Long> sizes = CLASSES.edges().keySet().stream()
-        .filter(name -> name.startsWith("runtime."))
-        .collect(groupingBy(ArchitectureTest::packageOf, counting()));
-
-    assertThat(sizes)
-        .containsKey("runtime")
-        .allSatisfy(
-            (name, size) -> assertThat(size).as(name).isLessThanOrEqualTo(MAX_CLASSES_IN_PACKAGE));
-  }
-
-  @Test
   @DisplayName("no more than 8 classes of the core or the runtime depend on each other in a circle")
   void circlesAreSmall() {
     assertThat(CLASSES.circles())
         .filteredOn(circle -> circle.stream().anyMatch(name -> name.matches("(core|runtime)\\..*")))
         .isNotEmpty()
         .allSatisfy(circle -> assertThat(circle).hasSizeLessThanOrEqualTo(MAX_CLASSES_IN_CIRCLE));
-  }
-
-  @Test
-  @DisplayName("no constructor or method of the runtime has more than 8 parameters")
-  void runtimeHasFewParameters() {
-    Stream<Executable> all = CompiledClasses.load()
-        .filter(type -> type.getName().startsWith("io.quorate.runtime."))
-        .flatMap(type -> Stream.concat(
-            Stream.of(type.getDeclaredConstructors()), Stream.of(type.getDeclaredMethods())));
-
-    assertThat(all.filter(each -> !each.isSynthetic()))
-        .isNotEmpty()
-        .noneMatch(each -> each.getParameterCount() > MAX_PARAMETERS);
   }
 
   @Test

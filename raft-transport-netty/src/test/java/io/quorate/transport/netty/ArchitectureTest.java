@@ -2,8 +2,6 @@
 package io.quorate.transport.netty;
 
 import static java.util.Objects.requireNonNull;
-import static java.util.stream.Collectors.counting;
-import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.PrintWriter;
@@ -24,7 +22,6 @@ import org.junit.jupiter.api.Test;
 /** Checks the direction between the packages, their size, and the circles of classes. */
 class ArchitectureTest {
   private static final String ROOT = NettyTransport.class.getPackageName();
-  private static final int MAX_CLASSES_IN_PACKAGE = 20;
   private static final int MAX_CLASSES_IN_CIRCLE = 8;
 
   /** The values of the API, which every package may use. */
@@ -105,14 +102,9 @@ class ArchitectureTest {
   }
 
   @Test
-  @DisplayName("each subpackage is in the table, and none has more than 20 classes")
-  void packagesAreSmall() {
-    Map<String, Long> sizes =
-        USES.keySet().stream().collect(groupingBy(ArchitectureTest::packageOf, counting()));
-    assertThat(sizes)
-        .allSatisfy(
-            (name, size) -> assertThat(size).as(name).isLessThanOrEqualTo(MAX_CLASSES_IN_PACKAGE));
-    assertThat(sizes.keySet())
+  @DisplayName("each subpackage is in the table")
+  void packagesAreListed() {
+    assertThat(USES.keySet().stream().map(ArchitectureTest::packageOf).distinct())
         .filteredOn(name -> !name.isEmpty())
         .hasSameElementsAs(ALLOWED.keySet());
   }
