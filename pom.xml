@@ -125,6 +125,8 @@
     <!-- With -am, most modules do not have the test that -Dtest names. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <test.log.level>off</test.log.level>
+    <!-- The default build names only the tests that fail. Longer builds show their progress. -->
+    <surefire.printSummary>false</surefire.printSummary>
   </properties>
 
   <dependencyManagement>
@@ -730,6 +732,7 @@
       <id>slow</id>
       <properties>
         <excludedGroups>thorough</excludedGroups>
+        <surefire.printSummary>true</surefire.printSummary>
         <campaign.compiler>${test.optimizer}</campaign.compiler>
         <small.forkCount>3</small.forkCount>
       </properties>
@@ -745,6 +748,7 @@
       </activation>
       <properties>
         <excludedGroups/>
+        <surefire.printSummary>true</surefire.printSummary>
         <campaign.compiler>${test.optimizer}</campaign.compiler>
       </properties>
     </profile>
@@ -784,6 +788,7 @@
       <properties>
         <quorate.thorough>true</quorate.thorough>
         <excludedGroups/>
+        <surefire.printSummary>true</surefire.printSummary>
         <jqwik.tries>1000</jqwik.tries>
         <fuzz.seconds>5</fuzz.seconds>
         <small.forkCount>3</small.forkCount>

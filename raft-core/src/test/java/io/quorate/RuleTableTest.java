@@ -4,6 +4,7 @@ package io.quorate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -15,7 +16,7 @@ class RuleTableTest {
   @DisplayName("a scenario or a test names every rule that is not exempt")
   void noHoles() throws IOException {
     RuleTable table = RuleTable.of(ROOT);
-    System.out.print(table);
+    Files.writeString(ROOT.resolve("raft-core/target/rules.txt"), table.toString());
 
     assertThat(table.size()).isGreaterThan(200);
     assertThat(table.holes()).as("rules that nothing names").isEmpty();

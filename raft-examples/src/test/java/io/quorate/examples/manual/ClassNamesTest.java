@@ -47,8 +47,8 @@ class ClassNamesTest {
       "Response");
 
   /** A table whose first column has the names of another library. */
-  private static final Pattern TRANSLATION = Pattern.compile(
-      "(?m)^\\| [^|\n]+ \\| Quorate \\|\n(?:\\|.*\n)+");
+  private static final Pattern TRANSLATION =
+      Pattern.compile("(?m)^\\| [^|\n]+ \\| Quorate \\|\n(?:\\|.*\n)+");
 
   /** The code of the files that declare each type, without comments. */
   private final Map<String, List<String>> declared = new HashMap<>();
