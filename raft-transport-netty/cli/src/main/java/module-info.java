@@ -4,6 +4,7 @@ import org.jspecify.annotations.NullMarked;
 /** The program {@code quorate}; an application embeds it with {@code io.quorate.cli.Quorate}. */
 @NullMarked
 module quorate.cli {
+  requires com.fasterxml.jackson.core;
   requires info.picocli;
   requires io.quorate.structures;
   requires io.quorate.transport.netty;

@@ -69,7 +69,9 @@ class RunningDumpTest {
                   + "\",\"amount\":-1} [failed]");
       assertThat(
               Run.of("log", "dump", "--running", "--json", directory.toString()).out())
-          .contains("\"content\":\"0x7b22")
+          .contains("Deposit\\\",\\\"account\\\":\\\"" + name)
+          .doesNotContain("\"content\":\"0x7b22")
+          .matches("[ -~\\r\\n]+")
           .doesNotContain("[failed]");
       assertThat(Run.of("log", "dump", directory.toString()).err()).contains("or add --running");
       assertThat(Run.of("log", "info", directory.toString()).code()).isOne();

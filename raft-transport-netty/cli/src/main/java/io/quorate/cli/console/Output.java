@@ -11,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -69,24 +68,10 @@ public final class Output {
     requireWritten();
   }
 
-  /** Works like {@link #print}, with JSON in ASCII, so that no locale changes a user's data. */
-  public void printExactly(Map<String, ?> data, String text) {
-    command.commandLine().getOut().println(json ? inAscii(Json.of(data)) : Printable.lines(text));
-    requireWritten();
-  }
-
   /** Prints text that is printable already, without a line break. Fails like {@link #print}. */
   public void printPart(String text) {
     command.commandLine().getOut().print(text);
     requireWritten();
-  }
-
-  private static String inAscii(String json) {
-    StringBuilder ascii = new StringBuilder();
-    json.chars()
-        .forEach(c -> ascii.append(
-            c < 0x80 ? Character.toString(c) : "\\u" + HexFormat.of().toHexDigits((char) c)));
-    return ascii.toString();
   }
 
   public boolean isJson() {

@@ -18,6 +18,7 @@ import java.util.HexFormat;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** The content of log entries as text, without the codec of the application. */
 final class EntryContent {
@@ -35,7 +36,7 @@ final class EntryContent {
     return kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** Returns the content as text if it contains only printable characters, else as digits. */
+  /** Returns the content as text if it is JSON or printable, else as digits. */
   static String of(LogEntry entry) {
     Bytes payload = entry.payload();
     return switch (entry.kind()) {
@@ -56,16 +57,22 @@ final class EntryContent {
     boolean hasCommand = entry.kind() == EntryKind.COMMAND
         || (entry.kind().isCommand() && entry.payload().size() >= SessionCommand.HEADER_BYTES);
     Bytes command = hasCommand ? KeyedCommand.commandIn(entry) : Bytes.EMPTY;
-    Matcher start = JSON_START.matcher(command.toUtf8());
-    try {
-      if (start.lookingAt()) {
-        return start.group(1) + JsonText.of(command.from(start.end(1)));
-      }
-    } catch (IOException e) {
-      // The command only begins like JSON.
+    String json = asJson(command);
+    if (json != null) {
+      return json;
     }
     String text = of(entry);
     return Printable.line(text.length() > MAX_TEXT ? text.substring(0, MAX_TEXT) + "…" : text);
+  }
+
+  /** Returns a JSON command on one printable line, or null for any other content. */
+  private static @Nullable String asJson(Bytes command) {
+    Matcher start = JSON_START.matcher(command.toUtf8());
+    try {
+      return start.lookingAt() ? start.group(1) + JsonText.of(command.from(start.end(1))) : null;
+    } catch (IOException e) {
+      return null; // The command only begins like JSON.
+    }
   }
 
   private static String ofExtension(Bytes payload) {
@@ -84,7 +91,7 @@ final class EntryContent {
     try {
       String text =
           StandardCharsets.UTF_8.newDecoder().decode(bytes.asByteBuffer()).toString();
-      if (Printable.isPrintable(text)) {
+      if (Printable.isPrintable(text) || asJson(bytes) != null) {
         return text;
       }
     } catch (CharacterCodingException e) {

@@ -58,14 +58,14 @@ public final class MapCommand {
       Versioned<Bytes> state = map.getVersioned(key);
       Bytes value = state.value();
       if (output.isJson()) {
-        output.printExactly(json(key, state), "");
+        output.print(json(key, state), "");
       } else if (value == null) {
         throw new IllegalStateException(
             "the map " + Escapes.format(map.getName()) + " has no key " + Escapes.format(key));
       } else if (output.takesBytes()) {
         output.write(value.toByteArray());
       } else {
-        output.printExactly(json(key, state), Escapes.format(value));
+        output.print(json(key, state), Escapes.format(value));
       }
       return value == null ? 1 : 0;
     }
@@ -90,7 +90,7 @@ public final class MapCommand {
       String key = text(typedKey);
       Bytes value = typedValue == null ? readInput() : bytes(typedValue);
       map.set(key, value);
-      output.printExactly(
+      output.print(
           new TreeMap<>(Map.of("key", key, "bytes", value.size())),
           "Wrote " + Escapes.format(key) + ".");
       return 0;
@@ -119,7 +119,7 @@ public final class MapCommand {
     int runOnMap(ReplicatedMap<Bytes> map, Structures structures) {
       String key = text(typedKey);
       boolean isRemoved = map.delete(key);
-      output.printExactly(
+      output.print(
           new TreeMap<>(Map.of("key", key, "removed", isRemoved)),
           (isRemoved ? "Removed " : "There was no key ") + Escapes.format(key) + ".");
       return 0;
@@ -159,7 +159,7 @@ public final class MapCommand {
     private void print(String key, Versioned<Bytes> state) {
       Bytes value = state.value();
       try {
-        output.printExactly(
+        output.print(
             json(key, state),
             value == null
                 ? "absent\t" + Escapes.format(key)

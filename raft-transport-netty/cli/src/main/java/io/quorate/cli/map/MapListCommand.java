@@ -97,7 +97,7 @@ final class MapListCommand extends MapSubcommand {
     Map<String, @Nullable Object> json = new LinkedHashMap<>();
     json.put(kind, page);
     json.put("next", next);
-    output.printExactly(json, text);
+    output.print(json, text);
     if (next != null) {
       String shown = Escapes.format(next).replace("'", "\\x27");
       output.note(

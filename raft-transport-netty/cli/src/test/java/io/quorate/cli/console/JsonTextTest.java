@@ -8,6 +8,13 @@ import io.quorate.model.Bytes;
 import java.io.ByteArrayInputStream;
 import java.io.CharConversionException;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -71,6 +78,38 @@ class JsonTextTest {
   void escapesWhatATerminalWouldObey() throws IOException {
     assertThat(JsonText.of(Bytes.utf8("\"\177\u009b\u202e\u2028😀\"")))
         .isEqualTo("\"\\u007f\\u009b\\u202e\\u2028\\ud83d\\ude00\"");
+  }
+
+  @Test
+  void dropsWhiteSpaceOnlyOutsideStrings() throws IOException {
+    assertThat(JsonText.of(Bytes.utf8("[ \"a\\\\\" ,\n \"\\\" b\" , 1 ]")))
+        .isEqualTo("[\"a\\\\\",\"\\\" b\",1]");
+  }
+
+  @Test
+  void keepsLongNumbersNamesAndTexts() throws IOException {
+    String json = "{\"" + "k".repeat(100_000) + "\":[0." + "10".repeat(5_000) + ",\""
+        + "v".repeat(21 << 20) + "\"]}";
+
+    assertThat(JsonText.of(Bytes.utf8(json)).equals(json)).isTrue();
+  }
+
+  @Test
+  void refusesOtherEncodings() {
+    for (Charset other : List.of(StandardCharsets.ISO_8859_1, StandardCharsets.UTF_16LE)) {
+      assertThatThrownBy(() -> JsonText.of(Bytes.wrap("\"Zoë\"".getBytes(other))))
+          .isInstanceOfAny(CharacterCodingException.class, CharConversionException.class);
+    }
+  }
+
+  @Test
+  void writesTheOutputForScriptsInPrintableAscii() {
+    List<?> values =
+        Arrays.asList("Zoë\n\177\u202e😀", Long.MAX_VALUE, 0.5, true, null, Duration.ZERO);
+
+    assertThat(Json.of(Map.of("ë", values)))
+        .isEqualTo(
+            "{\"\\u00eb\":[\"Zo\\u00eb\\n\\u007f\\u202e\\ud83d\\ude00\",9223372036854775807,0.5,true,null,\"PT0S\"]}");
   }
 
   @Test
