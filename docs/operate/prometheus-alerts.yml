@@ -130,11 +130,6 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.job }}, {{ $labels.node }}: the idempotency keys are running out: raise maxKeys or shorten their time"}
-      - alert: QuorateOldVersion
-        expr: raft_findings{kind="old-version"} > 0
-        for: 15m
-        labels: {severity: info}
-        annotations: {summary: "{{ $labels.job }}, {{ $labels.node }}: the structures use an old version: raise it when you need no rollback"}
       - alert: QuorateIncompatible
         expr: raft_findings{kind="incompatible"} > 0
         for: 1m

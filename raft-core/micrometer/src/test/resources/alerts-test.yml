@@ -31,7 +31,6 @@ tests:
       - {series: 'raft_findings{job="certificate", kind="certificate"}', values: 1x20}
       - {series: 'raft_findings{job="too-many-clients", kind="too-many-clients"}', values: 1x20}
       - {series: 'raft_findings{job="keys-low", kind="keys-low"}', values: 1x20}
-      - {series: 'raft_findings{job="old-version", kind="old-version"}', values: 1x20}
       - {series: 'raft_findings{job="incompatible", kind="incompatible"}', values: 1x20}
       - {series: 'raft_findings{job="state-differs", kind="state-differs"}', values: 1x20}
       - {series: 'raft_findings{job="stopped", kind="stopped"}', values: 1x20}
@@ -67,7 +66,6 @@ tests:
           - {labels: '{job="certificate", alertname="QuorateCertificate"}', value: 1}
           - {labels: '{job="too-many-clients", alertname="QuorateTooManyClients"}', value: 1}
           - {labels: '{job="keys-low", alertname="QuorateKeysLow"}', value: 1}
-          - {labels: '{job="old-version", alertname="QuorateOldVersion"}', value: 1}
           - {labels: '{job="incompatible", alertname="QuorateIncompatible"}', value: 1}
           - {labels: '{job="state-differs", alertname="QuorateStateDiffers"}', value: 1}
           - {labels: '{job="stopped", alertname="QuorateStopped"}', value: 1}

@@ -27,7 +27,12 @@ record LeaderLog(NodeState state, LeadershipTransfer transfer, FullDisks fullDis
     state.clocks.onElected(state.configuration(), state.now);
     // Entries of earlier terms commit only together with one of this term (§3.6.2), and before that
     // the leader can neither answer reads nor change the membership. So it appends one at once.
-    if (mustRepeatFirstConfiguration()) {
+    if (state.log.lastIndex() == 0
+        && state.configuration().version() < state.options.baseVersion()) {
+      // After a bootstrap, the first commands would otherwise come before the raise.
+      ClusterConfiguration first = state.configuration().withVersion(state.options.baseVersion());
+      append(EntryKind.CONFIGURATION, first.toBytes());
+    } else if (mustRepeatFirstConfiguration()) {
       append(EntryKind.CONFIGURATION, state.configuration().toBytes());
     } else {
       append(EntryKind.NO_OP, Bytes.EMPTY);

@@ -63,10 +63,8 @@ record MemberDetails(NodeState state, LeaderLog leaderLog) {
    */
   void raiseVersion(Leader leader) {
     ClusterConfiguration now = state.configuration();
-    if (state.options.witness() || (state.options.raiseOnce() && now.version() > 1)) {
-      return;
-    }
-    if (state.options.raiseVersion() && mayCorrect()) {
+    int limit = state.options.raiseVersion() ? Integer.MAX_VALUE : state.options.baseVersion();
+    if (limit > now.version() && !state.options.witness() && mayCorrect()) {
       int supported = now.members().stream()
           .map(now::member)
           .filter(member -> !member.isWitness())
@@ -74,7 +72,7 @@ record MemberDetails(NodeState state, LeaderLog leaderLog) {
           .min()
           .orElse(0);
       if (supported > now.version()) {
-        leaderLog.append(leader, now.withVersion(supported));
+        leaderLog.append(leader, now.withVersion(Math.min(supported, limit)));
       }
     }
   }

@@ -29,7 +29,6 @@ import io.quorate.runtime.digest.StoredDigests;
 import io.quorate.runtime.health.CatchUpRead;
 import io.quorate.runtime.health.LeaderMonitor;
 import io.quorate.runtime.health.NodeHealth;
-import io.quorate.runtime.health.OldVersionFinding;
 import io.quorate.runtime.health.ServiceMonitor;
 import io.quorate.runtime.metrics.NodeMeters;
 import io.quorate.runtime.multigroup.ElectionPermit;
@@ -189,7 +188,6 @@ final class NodeParts<C, R> {
         service,
         server.health,
         meters.snapshots(),
-        new OldVersionFinding(settings.stateMachine(), settings.isBootstrap(), workers.nanoTime()),
         catchUp,
         leaderServices::whyFailing,
         apply);

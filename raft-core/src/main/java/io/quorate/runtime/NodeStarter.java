@@ -111,7 +111,7 @@ public final class NodeStarter {
         FirstSnapshots.warnOfLostHistory(settings.config().snapshots(), settings.group());
       }
       if (settings.stateMachine() instanceof BuiltInMachine builtIn) {
-        builtIn.onStart(settings.config(), settings.isBootstrap());
+        builtIn.onStart(settings.config());
       }
       if (settings.startMode() instanceof StartMode.Seeds given) {
         server.resources().transport().seeds(given.addresses());
@@ -128,11 +128,10 @@ public final class NodeStarter {
         changed.witness = settings.isWitness();
         changed.joinsBySnapshot = settings.stateMachine() instanceof DurableStateMachine
             && settings.config().snapshots().joinBySnapshot().orElse(true);
-        // The first configuration of a bootstrap must be the same on servers of all releases.
         // An application sets automaticVersion for its own releases, not for those of the library.
-        if (settings.stateMachine() instanceof BuiltInMachine) {
-          changed.raiseVersion = settings.isBootstrap();
-          changed.raiseOnce = true;
+        if (settings.stateMachine() instanceof BuiltInMachine builtIn) {
+          changed.raiseVersion = false;
+          changed.baseVersion = builtIn.baseVersion();
         }
         if (settings.isWitness()) {
           changed.cacheBytes = Math.min(changed.cacheBytes, WITNESS_CACHE_BYTES);

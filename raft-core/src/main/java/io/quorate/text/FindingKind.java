@@ -45,7 +45,6 @@ public enum FindingKind {
   CERTIFICATE("certificate"),
   TOO_MANY_CLIENTS("too-many-clients"),
   KEYS_LOW("keys-low"),
-  OLD_VERSION("old-version", ADVISORY),
   INCOMPATIBLE("incompatible"),
   STATE_DIFFERS("state-differs", GRAVE),
   STOPPED("stopped", GRAVE, NAMES_GROUP, EXPLAINS_TIMEOUTS),

@@ -18,6 +18,7 @@ import io.quorate.message.AppendEntriesResponse.Accepted;
 import io.quorate.model.Announcement;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;
+import io.quorate.model.EntryId;
 import io.quorate.model.HardState;
 import io.quorate.model.Member;
 import io.quorate.model.MembershipChange;
@@ -137,21 +138,39 @@ class VersionChangesTest {
 
   @Test
   @DisplayName(
-      "a group that rises only once stays at its second version, and a witness raises none")
-  void raisesOnce() {
+      "a group rises to its base version and no further by itself, and a witness raises none")
+  void risesToTheBaseVersion() {
     CoreOptions always = Server.options().with(options -> options.raiseVersion = true);
-    CoreOptions once = always.with(options -> options.raiseOnce = true);
+    CoreOptions base = Server.options().with(options -> options.baseVersion = 3);
 
-    assertThat(versionAfterElection(once, 1)).isEqualTo(3);
-    assertThat(versionAfterElection(once, 2)).isEqualTo(2);
-    assertThat(versionAfterElection(always, 2)).isEqualTo(3);
-    assertThat(versionAfterElection(always.with(options -> options.witness = true), 2))
+    assertThat(versionAfterElection(base, 1, 4)).isEqualTo(3);
+    assertThat(versionAfterElection(base, 2, 4)).isEqualTo(3);
+    assertThat(versionAfterElection(base, 3, 4)).isEqualTo(3);
+    assertThat(versionAfterElection(base, 2, 2)).as("a member lacks it").isEqualTo(2);
+    assertThat(versionAfterElection(always, 2, 4)).isEqualTo(4);
+    assertThat(versionAfterElection(always.with(options -> options.witness = true), 2, 4))
         .isEqualTo(2);
   }
 
-  private static int versionAfterElection(CoreOptions options, int version) {
-    Server server = new Server(options, RecoveredLog.bootstrap(supporting(3).withVersion(version)))
+  @Test
+  @DisplayName("the first entry after a bootstrap has the base version, before any announcement")
+  void beginsWithTheBaseVersion() {
+    Server server = new Server(
+            Server.options().with(options -> options.baseVersion = 3),
+            RecoveredLog.bootstrap(supporting(0)))
         .becomeLeader();
+
+    assertThat(server.core.status().last().index()).isOne();
+    assertThat(server.core.versionAt(1)).isEqualTo(3);
+  }
+
+  /** Returns the version of a group that has entries from a leader which raised nothing. */
+  private static int versionAfterElection(CoreOptions options, int version, int supported) {
+    Server server =
+        new Server(options, RecoveredLog.bootstrap(supporting(supported).withVersion(version)));
+    server.receiveAppend(B, 1, new EntryId(0, 0), 1, Server.entry(1, 1));
+    server.settle();
+    server.becomeLeader();
     commit(server);
     return server.core.status().configuration().version();
   }

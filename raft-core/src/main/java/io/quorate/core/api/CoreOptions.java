@@ -46,7 +46,8 @@ import org.jspecify.annotations.Nullable;
  *     The driver must then report which members do not run ({@link Input.MembersLost}).
  * @param raiseVersion whether a leader raises the version of the commands as soon as all members
  *     support a later one
- * @param raiseOnce whether it does so only while the group has version 1
+ * @param baseVersion version with which a new group begins, and to which a leader raises an older
+ *     one in any case, because all releases that work together support it
  * @param relayFrom member that relays committed entries to this server while it has no vote, or
  *     null if the leader sends them
  * @param witness whether this server has no state machine ({@code Witnesses})
@@ -80,7 +81,7 @@ public record CoreOptions(
     int thriftWindow,
     boolean quiescence,
     boolean raiseVersion,
-    boolean raiseOnce,
+    int baseVersion,
     @Nullable NodeId relayFrom,
     boolean witness,
     boolean joinsBySnapshot,
@@ -165,7 +166,7 @@ public record CoreOptions(
     public int thriftWindow;
     public boolean quiescence;
     public boolean raiseVersion;
-    public boolean raiseOnce;
+    public int baseVersion = 1;
     public @Nullable NodeId relayFrom;
     public boolean witness;
     public boolean joinsBySnapshot;
@@ -198,7 +199,7 @@ public record CoreOptions(
       thriftWindow = options.thriftWindow;
       quiescence = options.quiescence;
       raiseVersion = options.raiseVersion;
-      raiseOnce = options.raiseOnce;
+      baseVersion = options.baseVersion;
       relayFrom = options.relayFrom;
       witness = options.witness;
       joinsBySnapshot = options.joinsBySnapshot;
@@ -231,7 +232,7 @@ public record CoreOptions(
           thriftWindow,
           quiescence,
           raiseVersion,
-          raiseOnce,
+          baseVersion,
           relayFrom,
           witness,
           joinsBySnapshot,

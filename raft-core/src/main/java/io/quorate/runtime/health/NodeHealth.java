@@ -46,7 +46,6 @@ public final class NodeHealth {
   private final SnapshotMeter snapshots;
   private final LocalFindings localFindings;
   private final MemberFindings members;
-  private final OldVersionFinding oldVersion;
   private final CatchUpRead catchUp;
   private final long electionTimeout;
   private final Supplier<@Nullable String> whyServiceFails;
@@ -65,7 +64,6 @@ public final class NodeHealth {
       ServiceMonitor service,
       ServerHealth server,
       SnapshotMeter snapshots,
-      OldVersionFinding oldVersion,
       CatchUpRead catchUp,
       Supplier<@Nullable String> whyServiceFails,
       ApplyParts<?, ?> apply) {
@@ -81,7 +79,6 @@ public final class NodeHealth {
     this.localFindings = new LocalFindings(
         coreHandle.id(), 2 * maxSilenceNanos, maxApplyStall, server::whyUnreachable);
     this.members = new MemberFindings(maxSilenceNanos, server.contacts(), server::whyUnreachable);
-    this.oldVersion = oldVersion;
     this.catchUp = catchUp;
     this.whyServiceFails = whyServiceFails;
     this.apply = apply;
@@ -201,10 +198,6 @@ public final class NodeHealth {
       Finding keys = KeyTableFullFinding.find(status.self(), apply.keyCapacity(), nextTime);
       if (keys != null) {
         findings.add(keys);
-      }
-      Finding version = oldVersion.find(coreHandle.id(), status, workers.nanoTime());
-      if (version != null) {
-        findings.add(version);
       }
     }
   }

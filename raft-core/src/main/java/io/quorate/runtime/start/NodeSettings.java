@@ -46,10 +46,6 @@ public record NodeSettings<C, R>(
     return application.stateMachine();
   }
 
-  public boolean isBootstrap() {
-    return startMode instanceof StartMode.Bootstrap;
-  }
-
   /** Returns whether the node is a witness, which has no state machine. */
   public boolean isWitness() {
     return application.isWitness();

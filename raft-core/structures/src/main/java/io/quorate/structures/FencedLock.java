@@ -344,7 +344,7 @@ public final class FencedLock implements Lock {
     session.requireMayBlock();
     return Acquisition.start(
         session.acquisitions(),
-        new Acquisition.Wish(name, waitNanos, label, Thread.currentThread(), 0, /* version= */ 1));
+        new Acquisition.Wish(name, waitNanos, label, Thread.currentThread(), 0));
   }
 
   private long enter(Optional<Lease> granted) {

@@ -47,11 +47,10 @@ import java.util.function.Function;
  * {@link LockHandle#isHeld} before you rely on such a handle.
  *
  * <p>Acquiring a handle costs two entries in the log: one that queues for the lock, and one that
- * starts the handle's own lease. From version 3 of the group on, the handles of a process that have
- * the same lease share their automatic renewals, so 10,000 of them take four entries in a lease.
+ * starts the handle's own lease. The handles of a process that have the same lease share their
+ * automatic renewals, so 10,000 of them take four entries in a lease.
  *
- * <p>Each request fails with an {@link UnsupportedOperationException} until the group of the
- * structures has version 2. {@link Structures} describes the other failures. Immutable.
+ * <p>{@link Structures} describes the failures. Immutable.
  */
 public final class LeasedLock {
 
@@ -242,8 +241,7 @@ public final class LeasedLock {
 
   private Acquisition request(long waitNanos) {
     return Acquisition.start(
-        session.acquisitions(),
-        new Acquisition.Wish(name, waitNanos, label, null, leaseMillis, /* version= */ 2));
+        session.acquisitions(), new Acquisition.Wish(name, waitNanos, label, null, leaseMillis));
   }
 
   private LockHandle adopt(Lease lease) {

@@ -25,7 +25,7 @@ public final class LockHolder {
 
   static List<LockHolder> read(Session session, Question question) {
     return session
-        .newRead(question, page -> HeldLock.read(requireNonNull(page.value())))
+        .read(question, page -> HeldLock.read(requireNonNull(page.value())))
         .await()
         .stream()
         .map(LockHolder::new)

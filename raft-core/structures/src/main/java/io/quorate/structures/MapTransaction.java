@@ -5,10 +5,12 @@ import static java.util.Objects.requireNonNull;
 
 import io.quorate.model.Bytes;
 import io.quorate.structures.request.WriteTerms;
+import io.quorate.structures.session.Request;
 import io.quorate.structures.session.Session;
 import io.quorate.structures.state.Bounds;
 import io.quorate.structures.state.Command.Step;
 import io.quorate.structures.state.Condition;
+import io.quorate.structures.state.Result;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -73,21 +75,19 @@ public final class MapTransaction<V> {
 
   /**
    * Sends the write, and returns whether all conditions have held. Each call is a new request.
-   *
-   * @throws UnsupportedOperationException until the group has version 3. {@link Structures}
-   *     describes the other failures.
+   * {@link Structures} describes the failures.
    */
   public boolean commit() {
-    return session.await(this::send);
+    return request().await();
   }
 
   /** Works like {@link #commit}, without blocking. */
   public CompletableFuture<Boolean> commitAsync() {
-    return session.async(3, this::send);
+    return request().async();
   }
 
-  private CompletableFuture<Boolean> send() {
-    return session.writeAfterGate(terms.writeAll(map, List.copyOf(steps.values())));
+  private Request<Boolean> request() {
+    return session.command(terms.writeAll(map, List.copyOf(steps.values())), Result::isYes);
   }
 
   private MapTransaction<V> demand(String key, Condition condition) {

@@ -31,8 +31,7 @@ import java.util.function.Function;
  * do not count as listeners. Further ones share two reads a second for each map, and up to 20 while
  * that map changes. Each future stays in memory until it completes, so during an outage, wait for
  * one before you ask for many more. The writes of a registration are outside the order of the other
- * writes of its thread. A server of preview 5 counts an outage as a part of the lease, so beside
- * such a server the entry can be missing for a moment after one.
+ * writes of its thread.
  *
  * @param <V> type of the value
  */
@@ -49,10 +48,9 @@ public final class Registration<V> implements AutoCloseable {
    * Returns a future that completes when the present value, or a later one, has been written. It
    * waits across outages. Its stages run on a thread for callbacks, and may block.
    *
-   * <p>The future fails if the cluster refuses the entry, as with a {@link LimitExceededException},
-   * or with an {@link UnsupportedOperationException} until the group has version 3. The
-   * registration then logs a warning, and goes on trying until you close it. After the close, the
-   * future fails with an {@link IllegalStateException}, and on a stopped node with a
+   * <p>The future fails if the cluster refuses the entry, as with a {@link LimitExceededException}.
+   * The registration then logs a warning, and goes on trying until you close it. After the close,
+   * the future fails with an {@link IllegalStateException}, and on a stopped node with a
    * {@link io.quorate.NodeStoppedException}.
    */
   public CompletableFuture<Void> whenReady() {

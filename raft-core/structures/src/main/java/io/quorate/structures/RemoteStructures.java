@@ -9,6 +9,7 @@ import io.quorate.ReadConsistency;
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ExpectedMachine;
 import io.quorate.client.ExpectedMachine.StandingWatch;
+import io.quorate.structures.request.Failures;
 import io.quorate.structures.request.Group;
 import io.quorate.structures.request.ThreadScheduler;
 import io.quorate.structures.session.Session;
@@ -93,7 +94,12 @@ public final class RemoteStructures {
   private record ClientGroup(RaftClient<Command, Result> client) implements Group {
     @Override
     public CompletableFuture<Applied<Result>> propose(Command command) {
-      return client.propose(command);
+      CompletableFuture<Applied<Result>> outcome = client.propose(command);
+      return command.version() == 1
+          ? outcome
+          : outcome.exceptionally(failure -> {
+            throw Failures.ofRemoteCommand(failure);
+          });
     }
 
     @Override

@@ -364,14 +364,13 @@ public final class ReplicatedMap<V> {
   }
 
   private Request<Map<String, Versioned<V>>> readPrefix(String prefix) {
-    return session.newRead(
-        new Question.AllEntries(name, requireNonNull(prefix, "prefix")), page -> {
-          Map<String, Versioned<V>> entries = new LinkedHashMap<>();
-          for (Page.Key key : Page.keysIn(requireNonNull(page.value()))) {
-            entries.put(key.key(), versioned(key.value(), key.version()));
-          }
-          return Collections.unmodifiableMap(entries);
-        });
+    return session.read(new Question.AllEntries(name, requireNonNull(prefix, "prefix")), page -> {
+      Map<String, Versioned<V>> entries = new LinkedHashMap<>();
+      for (Page.Key key : Page.keysIn(requireNonNull(page.value()))) {
+        entries.put(key.key(), versioned(key.value(), key.version()));
+      }
+      return Collections.unmodifiableMap(entries);
+    });
   }
 
   private Question lookup(String key) {

@@ -158,8 +158,6 @@ public final class Structures implements AutoCloseable {
   /**
    * Returns the lease for the ephemeral entries of this process. If it has none or has lost it, the
    * call waits for a new one, also while the cluster is unavailable.
-   *
-   * @throws UnsupportedOperationException until the group has version 3
    */
   public ProcessLease processLease() throws InterruptedException {
     session.requireMayBlock();
@@ -193,11 +191,10 @@ public final class Structures implements AutoCloseable {
    *
    * @param after the last name of the previous page, or an empty string for the first page
    * @param limit the largest number of names, 1 to 1,000
-   * @throws UnsupportedOperationException if the server that answers has preview 7 or older
    */
   public List<String> mapNames(String after, int limit) {
     return session
-        .newRead(new Question.MapNames(requireNonNull(after, "after"), limit), Result::texts)
+        .read(new Question.MapNames(requireNonNull(after, "after"), limit), Result::texts)
         .await();
   }
 
@@ -447,10 +444,10 @@ public final class Structures implements AutoCloseable {
       return new Structures(session, node);
     }
 
+    /** Returns the answer to {@link Question.Version}. A group that has not formed shows 1. */
     private static int versionOf(@Nullable RaftNode<?, ?> node) {
-      return node == null
-          ? (int) Question.Version.RISING
-          : node.status().configuration().version();
+      int version = node == null ? 1 : node.status().configuration().version();
+      return version == 1 ? (int) Question.Version.RISING : version;
     }
 
     /** Publishes the limits even if this server itself never sends a command. */

@@ -27,12 +27,6 @@ public interface Subscription extends AutoCloseable {
    *
    * <p>Other listeners may wait for this future, up to 1,000 at a time. The listener itself must
    * not.
-   *
-   * <p>In a subscription of your own that does not override this method, the future fails with an
-   * {@link UnsupportedOperationException}.
    */
-  default CompletableFuture<Void> whenReady() {
-    return CompletableFuture.failedFuture(
-        new UnsupportedOperationException("this Subscription does not implement whenReady"));
-  }
+  CompletableFuture<Void> whenReady();
 }

@@ -128,7 +128,6 @@ class EphemeralEntriesTest {
     Candidate candidate = other.election(LockName.ofProcess(1, 1).name()).campaign("ann");
     process.advance(Duration.ZERO);
     assertThat(candidate.isLeader()).isTrue();
-    assertThatThrownBy(other::processLease).isInstanceOf(UnsupportedOperationException.class);
   }
 
   private void assertNoFurtherStep() {

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.Entry;
+import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
 import io.quorate.StateMachine;
+import io.quorate.UnavailableException;
 import io.quorate.fixtures.Await;
 import io.quorate.fixtures.Steady;
 import io.quorate.memory.MemoryNetwork;
@@ -17,9 +19,14 @@ import io.quorate.structures.state.Command;
 import io.quorate.structures.state.Formats;
 import io.quorate.structures.state.LockName;
 import io.quorate.structures.state.Result;
+import io.quorate.structures.state.StructuresMachine;
+import io.quorate.transport.netty.NettyTransport;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,12 +34,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** When a group has version 2, and its features on real threads and sockets. */
+/** The versions of new and old groups, on real threads and sockets. */
 @Tag("slow")
 @SuppressWarnings("LockNotBeforeTry") // Closing the structures releases all locks.
 class GroupVersionTest {
   private static final NodeId SELF = NodeId.of("n1");
   private static final Map<NodeId, String> SEEDS = Map.of(SELF, "n1");
+
+  @TempDir
+  Path directory;
 
   @ParameterizedTest
   @EnumSource(Site.Place.class)
@@ -87,15 +97,30 @@ class GroupVersionTest {
   }
 
   @Test
-  void threeNewServersBeginWithVersion2() throws Exception {
-    try (Servers servers = new Servers()) {
-      assertThat(servers.first.leasedLock("a").tryAcquire()).isPresent();
-      assertThat(servers.second.leasedLock("a").tryAcquire()).isEmpty();
+  void theFirstCommandAfterABootstrapHasVersion3AlthoughAMemberIsDown() throws Exception {
+    MemoryNetwork network = new MemoryNetwork();
+    List<NodeId> members = List.of(SELF, NodeId.of("n2"), NodeId.of("n3"));
+    try (Structures first = bootstrap(network, members, 0)) {
+      var early = first.map("m").transaction().put("k", "v").commitAsync();
+      try (Structures second = bootstrap(network, members, 1)) {
+        assertThat(early.join()).isTrue();
+        assertThat(second.leasedLock("a").tryAcquire().orElseThrow().release()).isTrue();
+      }
     }
   }
 
+  private Structures bootstrap(MemoryNetwork network, List<NodeId> members, int number)
+      throws Exception {
+    NodeId self = members.get(number);
+    return Structures.builder()
+        .start(node -> node.transport(network.transport(self))
+            .dataDirectory(directory.resolve("n" + number))
+            .config(RaftConfig.builder().requestTimeout(Await.LIMIT).build())
+            .bootstrap(members));
+  }
+
   @Test
-  void anUpgradedGroupKeepsVersion1UntilItIsRaised(@TempDir Path directory) throws Exception {
+  void aGroupOfVersion1RisesByItselfAndKeepsItsLocks() throws Exception {
     try (RaftNode<Command, Result> old = RaftNode.builder(new Version1(), Formats.COMMANDS)
         .transport(new MemoryNetwork().transport(SELF))
         .dataDirectory(directory)
@@ -110,15 +135,8 @@ class GroupVersionTest {
     try (Structures upgraded = restart(directory)) {
       FencedLock held = upgraded.lock("held");
       held.lock();
-      assertThatThrownBy(upgraded.leasedLock("a")::tryAcquire)
-          .isInstanceOf(UnsupportedOperationException.class);
-      Await.until(() -> hasFinding(upgraded));
-      assertThat(upgraded.node().health().findings().toString()).contains("quorate version 2");
-      assertThat(upgraded.node().status().configuration().version()).isOne();
-
-      upgraded.node().change(change -> change.version(2)).join();
       fence = upgraded.leasedLock("a").withLease(Duration.ofHours(1)).acquire().getFence();
-      assertThat(hasFinding(upgraded)).isFalse();
+      assertThat(upgraded.node().status().configuration().version()).isEqualTo(3);
       held.unlock();
       upgraded.node().snapshot().join();
     }
@@ -130,9 +148,68 @@ class GroupVersionTest {
     }
   }
 
-  private static boolean hasFinding(Structures structures) {
-    return structures.node().health().findings().stream()
-        .anyMatch(finding -> finding.kind().equals("old-version"));
+  @Test
+  void aRemoteClientKeepsItsHandlesBesideAServerThatKeepsVersion2() throws Exception {
+    NettyTransport transport =
+        NettyTransport.builder("test", SELF).listen("127.0.0.1:0").build();
+    Version2 old = new Version2();
+    try (RaftNode<Command, Result> node = RaftNode.builder(old, Formats.COMMANDS)
+            .transport(transport)
+            .dataDirectory(directory)
+            .config(Steady.ALONE)
+            .clients(Formats.RESULTS)
+            .query(Formats.READ, old.machine::answer)
+            .bootstrap(List.of(SELF))
+            .start();
+        Structures remote = RemoteStructures.connect(
+            "test",
+            Await.LIMIT,
+            client -> client
+                .servers("127.0.0.1:" + transport.localAddress().getPort())
+                .timeout(Await.LIMIT))) {
+      node.change(change -> change.version(2)).join();
+      List<LockHandle> handles = new ArrayList<>();
+      for (String name : List.of("a", "b")) {
+        handles.add(remote
+            .leasedLock(name)
+            .withLease(Duration.ofSeconds(8))
+            .withAutoRenewal()
+            .acquire());
+      }
+      assertThatThrownBy(remote.map("m").transaction().put("k", "v")::commit)
+          .isInstanceOf(UnavailableException.class)
+          .hasMessageContaining("quorate version 3");
+
+      Await.until(() -> old.renewed.size() == 2);
+      assertThat(handles).allMatch(LockHandle::release);
+      assertThat(node.status().configuration().version()).isEqualTo(2);
+    }
+  }
+
+  /** Keeps version 2 and refuses later commands, as a leader of preview 9 does. */
+  private static final class Version2 implements StateMachine<Command, Result> {
+    final StructuresMachine machine = new StructuresMachine();
+    final Set<String> renewed = ConcurrentHashMap.newKeySet();
+
+    @Override
+    public int version() {
+      return 2;
+    }
+
+    @Override
+    public void validate(Command command) {
+      if (command.version() > 2) {
+        throw new IllegalArgumentException("the command needs version 3 of the structures");
+      }
+    }
+
+    @Override
+    public Result apply(Entry<Command> entry) {
+      if (entry.command() instanceof Command.RenewHandle renewal) {
+        renewed.add(renewal.lock());
+      }
+      return machine.apply(entry);
+    }
   }
 
   private static Structures restart(Path directory) throws Exception {
@@ -140,7 +217,7 @@ class GroupVersionTest {
         .lease(Await.LIMIT)
         .start(node -> node.transport(new MemoryNetwork().transport(SELF))
             .dataDirectory(directory)
-            .config(Steady.ALONE.toBuilder().automaticVersion(true).build())
+            .config(Steady.ALONE)
             .seeds(SEEDS));
   }
 

@@ -3,6 +3,7 @@ package io.quorate.structures;
 
 import static io.quorate.structures.VirtualProcess.LEASE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.CommandFailedException;
 import io.quorate.FailureReason;
@@ -62,10 +63,10 @@ class HoldersTest {
   }
 
   @Test
-  void handlesRenewSinglyBeforeTheRaiseAndAfterARestoreOfVersion2() throws Exception {
+  void noHandleIsLostBeforeTheRaiseOrAfterARestoreOfVersion2() throws Exception {
     process.version = 2;
     List<LockHandle> handles = take(10);
-    assertThat(entriesInALease()).isEqualTo(40);
+    assertThat(entriesInALease()).isEqualTo(4 + 40);
     byte[] backup = process.snapshot();
     process.version = 3;
     process.advance(Duration.ofSeconds(11));
@@ -76,7 +77,7 @@ class HoldersTest {
     process.version = 2;
     process.restore(backup);
     process.advance(Duration.ofSeconds(11));
-    assertThat(entriesInALease()).isEqualTo(40);
+    assertThat(entriesInALease()).isEqualTo(4 + 40);
     assertThat(handles).allMatch(LockHandle::isHeld);
   }
 
@@ -89,10 +90,11 @@ class HoldersTest {
     assertThat(HeldLock.read(HeldLock.write(process.machine.holders(false, "", 9))))
         .extracting(held -> held.kind().word())
         .containsExactly("released", "lock");
-    assertThat(revoke("a", handle.getFence())).isFalse();
-    assertThat(revoke("c", structures.leasedLock("c").acquire().getFence())).isTrue();
+    assertThatThrownBy(() -> revoke("a", handle.getFence()))
+        .hasMessageContaining("quorate version 3");
 
     process.version = 3;
+    assertThat(revoke("c", structures.leasedLock("c").acquire().getFence())).isTrue();
     assertThat(revoke("b", ofThread)).isFalse();
     assertThat(revoke("a", ofThread)).isFalse();
     assertThat(revoke("a", handle.getFence())).isTrue();

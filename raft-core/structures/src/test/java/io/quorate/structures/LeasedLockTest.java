@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.OutcomeUnknownException;
+import io.quorate.UnavailableException;
 import io.quorate.fixtures.Await;
 import io.quorate.structures.lease.Lease;
 import io.quorate.structures.session.Session;
@@ -227,13 +228,18 @@ class LeasedLockTest {
     for (Runnable call :
         List.<Runnable>of(lock::tryAcquire, () -> lock.renew(1), () -> lock.release(1))) {
       assertThatThrownBy(call::run)
-          .isInstanceOf(UnsupportedOperationException.class)
-          .hasMessageContaining("version 2");
+          .isInstanceOf(UnavailableException.class)
+          .hasMessageContaining("quorate version 3");
     }
-    assertThatThrownBy(lock::acquire).isInstanceOf(UnsupportedOperationException.class);
-    assertThat(process.log).isEmpty();
-    process.version = 2;
-    assertThat(lock.tryAcquire()).isPresent();
+    assertThat(process.isTaken(LOCK))
+        .as("the refused request has left no claim")
+        .isFalse();
+    var waiter = lock.withAutoRenewal().acquireAsync();
+    process.advance(LEASE);
+    assertThat(waiter).isNotDone();
+    process.version = 3;
+    process.advance(LEASE.multipliedBy(2));
+    assertThat(waiter).isCompletedWithValueMatching(LockHandle::isHeld);
   }
 
   @Test

@@ -51,7 +51,7 @@ class LostHandleTest {
   }
 
   @Test
-  void anOutageEndsNoHandleAndAnOlderServerIsAskedSingly() {
+  void anOutageEndsNoHandleAndARefusedQuestionIsAskedSingly() {
     LockHandle kept = take("kept");
     LockHandle released = take("released");
     process.readFailure = question -> new UnavailableException("no leader");
@@ -63,7 +63,7 @@ class LostHandleTest {
     assertThat(released.isHeld()).isTrue();
 
     process.readFailure = question -> question instanceof Question.EndedTokens
-        ? new IllegalArgumentException("raft-structures does not know the question 12")
+        ? new IllegalArgumentException("the question is too large")
         : null;
     process.apply(new Command.ReleaseHandle("released", released.getFence(), 0));
     process.advance(LEASE.dividedBy(4));

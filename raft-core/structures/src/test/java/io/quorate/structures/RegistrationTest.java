@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.structures.session.Session;
 import io.quorate.structures.state.Command;
+import io.quorate.structures.state.Limits;
 import io.quorate.structures.state.LockName;
 import java.time.Duration;
 import java.util.SplittableRandom;
@@ -211,15 +212,26 @@ class RegistrationTest {
 
   @Test
   void aRefusalFailsTheFutureButNotTheRegistration() {
-    process.version = 2;
+    process.apply(new Command.SetLimits(new Limits(10, 10, 10, 0, 1 << 20)));
     CompletableFuture<Void> ready = register("up").whenReady();
     pass(0);
-    assertThatThrownBy(() -> ready.getNow(null))
-        .hasCauseInstanceOf(UnsupportedOperationException.class);
-    process.version = 3;
+    assertThatThrownBy(() -> ready.getNow(null)).hasCauseInstanceOf(LimitExceededException.class);
+    process.apply(new Command.SetLimits(Limits.DEFAULT));
     pass(0.25);
     assertThat(map.get("k")).isEqualTo("up");
     assertThatThrownBy(() -> map.withTtl(LEASE).register("k", "v")).hasMessageContaining("withTtl");
+  }
+
+  @Test
+  void aRegistrationWaitsForTheRaiseOfAnOldGroup() {
+    process.version = 2;
+    CompletableFuture<Void> ready = register("up").whenReady();
+    pass(2);
+    assertThat(ready).isNotDone();
+    process.version = 3;
+    pass(1);
+    assertThat(ready).isCompleted();
+    assertThat(map.get("k")).isEqualTo("up");
   }
 
   @Test

@@ -226,8 +226,6 @@ class SharedListenersTest {
       process.advance(SECOND);
       assertThatThrownBy(() -> each.whenReady().getNow(null)).hasCause(process.refusal);
     }
-    Subscription own = () -> {};
-    assertThat(own.whenReady()).isCompletedExceptionally();
   }
 
   private void writeAfterOthers(int others, String value) {

@@ -86,8 +86,8 @@ final class SimulatedApplication {
   }
 
   /**
-   * Waits for version 3 as the real gate does. The simulated one is always open, and would let a
-   * registration get a claim of version 1, which ends by the wall clocks.
+   * Waits for version 3, which a real group has from its first entry. A registration could
+   * otherwise get a claim of version 1, which ends by the wall clocks.
    */
   void startRegistrations() {
     later(

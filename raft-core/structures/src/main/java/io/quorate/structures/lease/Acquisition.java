@@ -7,7 +7,6 @@ import io.quorate.structures.request.Failures;
 import io.quorate.structures.request.Poller;
 import io.quorate.structures.request.Scheduler;
 import io.quorate.structures.request.Scope;
-import io.quorate.structures.request.VersionGate;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.LockName;
 import io.quorate.structures.state.Question;
@@ -61,11 +60,7 @@ public final class Acquisition implements Scope.Activity {
    *     other
    */
   public record Context(
-      Scope scope,
-      LeaseKeeper keeper,
-      VersionGate gate,
-      Poller waiters,
-      Consumer<LockName> onGrant) {}
+      Scope scope, LeaseKeeper keeper, Poller waiters, Consumer<LockName> onGrant) {}
 
   /**
    * What the caller wants.
@@ -76,22 +71,16 @@ public final class Acquisition implements Scope.Activity {
    * @param thread the thread that will hold the lock, or null for a candidate or a handle
    * @param handleMillis the lease of a handle, or 0. A waiter always has that of its process, so
    *     one that dies cannot be granted a long lease.
-   * @param version the version that the group must have
    */
   public record Wish(
-      LockName lock,
-      long waitNanos,
-      String label,
-      @Nullable Thread thread,
-      long handleMillis,
-      int version) {
+      LockName lock, long waitNanos, String label, @Nullable Thread thread, long handleMillis) {
     public Wish(LockName lock, boolean waits, String label, @Nullable Thread thread) {
-      this(lock, waits ? Long.MAX_VALUE : 0, label, thread, 0, 1);
+      this(lock, waits ? Long.MAX_VALUE : 0, label, thread, 0);
     }
 
     /** Returns the wish for a hidden claim, on which entries of maps hang. */
     static Wish forEntries(LockName name, String label) {
-      return new Wish(name, /* waitNanos= */ Long.MAX_VALUE, label, null, 0, /* version= */ 3);
+      return new Wish(name, /* waitNanos= */ Long.MAX_VALUE, label, null, 0);
     }
 
     public boolean waits() {
@@ -222,13 +211,6 @@ public final class Acquisition implements Scope.Activity {
   }
 
   private void attempt() {
-    if (!context.gate().has(wish.version()) && !result.isDone()) {
-      then(
-          context.gate().pass(wish.version()),
-          open -> attempt(),
-          e -> retryOrFail(e, this::attempt));
-      return;
-    }
     Lease lease;
     try {
       synchronized (this) {
@@ -347,9 +329,12 @@ public final class Acquisition implements Scope.Activity {
     long sentAt = scope.scheduler().nanos();
     lease.mayBeHandle = true;
     then(
-        scope.group().propose(new Command.Detach(lease.id, fence, wish.handleMillis())),
-        applied -> {
-          if (!Failures.requireAccepted(applied.result()).isYes()) {
+        scope
+            .group()
+            .propose(new Command.Detach(lease.id, fence, wish.handleMillis()))
+            .thenApply(applied -> Failures.requireAccepted(applied.result())),
+        answer -> {
+          if (!answer.isYes()) {
             CompletableFuture<?> unused = keeper.cancel(lease);
             attemptAgain();
           } else if (isTooOld(sentAt)) {

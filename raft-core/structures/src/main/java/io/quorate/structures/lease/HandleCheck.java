@@ -43,11 +43,10 @@ final class HandleCheck {
           Set<Long> ended = new HashSet<>(answer.numbers());
           batch.stream().filter(lease -> ended.contains(lease.fence)).forEach(onEnded);
         })
-        // A server of preview 4 does not know the question, and any server may find it too large.
-        .exceptionallyCompose(
-            failure -> Failures.isTransient(failure) && !Failures.isFromOldServer(failure)
-                ? CompletableFuture.completedFuture(null)
-                : checkSingly(batch));
+        // A server may find the question too large.
+        .exceptionallyCompose(failure -> Failures.isTransient(failure)
+            ? CompletableFuture.completedFuture(null)
+            : checkSingly(batch));
   }
 
   /** Ends at the first failure, because each further read could wait for its whole timeout. */

@@ -8,7 +8,6 @@ import io.quorate.structures.request.Failures;
 import io.quorate.structures.request.Group;
 import io.quorate.structures.request.Scheduler;
 import io.quorate.structures.request.Ticker;
-import io.quorate.structures.request.VersionGate;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.LockName;
 import io.quorate.text.SafeLogger;
@@ -60,7 +59,6 @@ public final class HandleKeeper {
   private final Scheduler scheduler;
   private final LeaseKeeper keeper;
   private final ClaimRemover remover;
-  private final VersionGate gate;
   private final HandleRenewer renewer;
   private final HandleCheck check;
   private boolean isChecking;
@@ -83,21 +81,14 @@ public final class HandleKeeper {
     }
   }
 
-  public HandleKeeper(
-      Group group,
-      Scheduler scheduler,
-      LeaseKeeper keeper,
-      ClaimRemover remover,
-      VersionGate gate) {
+  public HandleKeeper(Group group, Scheduler scheduler, LeaseKeeper keeper, ClaimRemover remover) {
     this.group = group;
     this.scheduler = scheduler;
     this.keeper = keeper;
     this.remover = remover;
-    this.gate = gate;
     this.renewer = new HandleRenewer(
         group,
         scheduler,
-        gate,
         (lease, isRenewed, sentAt, millis) ->
             renewed(find(lease.lock.name(), lease.fence), isRenewed, sentAt, millis));
     this.check = new HandleCheck(group, scheduler, this::onEnded);
@@ -156,21 +147,18 @@ public final class HandleKeeper {
 
   public CompletableFuture<Boolean> renew(String lock, long fence, long millis) {
     long sentAt = scheduler.nanos();
-    return gate.pass(2)
-        .thenCompose(open -> group.propose(new Command.RenewHandle(lock, fence, millis)))
-        .thenApply(applied -> {
-          boolean isRenewed = Failures.requireAccepted(applied.result()).isYes();
-          renewed(find(lock, fence), isRenewed, sentAt, millis);
-          return isRenewed;
-        });
+    return group.propose(new Command.RenewHandle(lock, fence, millis)).thenApply(applied -> {
+      boolean isRenewed = Failures.requireAccepted(applied.result()).isYes();
+      renewed(find(lock, fence), isRenewed, sentAt, millis);
+      return isRenewed;
+    });
   }
 
   /** Releases for a caller who has only the token. A handle of this process is then lost. */
   public CompletableFuture<Boolean> release(String lock, long fence) {
     Handle handle = find(lock, fence);
     if (handle == null) {
-      return gate.pass(2)
-          .thenCompose(open -> remover.release(new Command.ReleaseHandle(lock, fence, 0), null));
+      return remover.release(new Command.ReleaseHandle(lock, fence, 0), null);
     }
     synchronized (this) {
       CompletableFuture<?> unused = tell(handle);

@@ -7,7 +7,6 @@ import io.quorate.structures.request.Failures;
 import io.quorate.structures.request.Group;
 import io.quorate.structures.request.Scheduler;
 import io.quorate.structures.request.Throttle;
-import io.quorate.structures.request.VersionGate;
 import io.quorate.structures.state.Bounds;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.Result;
@@ -20,9 +19,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Sends the automatic renewals of handles. From version 3 on, all handles with the same lease share
- * a command as soon as one of them is due. Safe for use by any thread. The monitor is never held
- * during a request or a call of the keeper.
+ * Sends the automatic renewals of handles. All handles with the same lease share a command as soon
+ * as one of them is due. Safe for use by any thread. The monitor is never held during a request or
+ * a call of the keeper.
  */
 final class HandleRenewer {
   /** Keeps the renewals within the reserve of urgent commands, which the other locks need too. */
@@ -50,7 +49,6 @@ final class HandleRenewer {
 
   private final Group group;
   private final Scheduler scheduler;
-  private final VersionGate gate;
   private final Keeper keeper;
   private final Throttle throttle;
 
@@ -59,10 +57,9 @@ final class HandleRenewer {
 
   private volatile int batchSize = Bounds.MAX_BATCH;
 
-  HandleRenewer(Group group, Scheduler scheduler, VersionGate gate, Keeper keeper) {
+  HandleRenewer(Group group, Scheduler scheduler, Keeper keeper) {
     this.group = group;
     this.scheduler = scheduler;
-    this.gate = gate;
     this.keeper = keeper;
     this.throttle = new Throttle(scheduler, MAX_IN_FLIGHT);
   }
@@ -85,9 +82,10 @@ final class HandleRenewer {
 
   /** Renews a handle that is due, unless its renewal is under way. */
   void renew(Lease lease, long millis) {
-    gate.refresh();
-    List<Turn> due = enqueue(lease, millis);
-    int size = batchSize;
+    submit(enqueue(lease, millis), batchSize, millis);
+  }
+
+  private void submit(List<Turn> due, int size, long millis) {
     int from = 0;
     try {
       for (; from < due.size(); from += size) {
@@ -112,8 +110,7 @@ final class HandleRenewer {
     if (own == null || own.isQueued || scheduler.nanos() - own.notBefore < 0) {
       return List.of();
     }
-    List<Turn> due =
-        gate.has(3) ? same.values().stream().filter(turn -> !turn.isQueued).toList() : List.of(own);
+    List<Turn> due = same.values().stream().filter(turn -> !turn.isQueued).toList();
     markQueued(due, 0, true);
     return due;
   }
@@ -154,10 +151,11 @@ final class HandleRenewer {
     RuntimeException cause = Failures.unwrap(failure);
     if (RaftException.reasonOf(cause) == FailureReason.TOO_LARGE) {
       batchSize = Math.max(1, Math.min(batchSize, batch.size() / 4));
-    } else if (batch.size() > 1
-        && !Failures.isTransient(cause)
-        && !(cause.getCause() instanceof OutOfMemoryError)) {
-      gate.doubt(); // Single renewals pass a server that lacks the version.
+    } else if (batch.size() > 1 && Failures.isOldVersion(cause)) {
+      // A leader of preview 9 keeps a group at version 2, which renews only one handle at a time.
+      markQueued(batch, 0, true);
+      submit(batch, 1, millis);
+      return;
     }
     pause(batch, LeaseShares.tickNanos(millis) / 2);
   }

@@ -14,9 +14,8 @@ import java.util.Map;
  */
 public final class MapFeeds {
   /**
-   * A feed of a prefix fetches only its own values, but a remote watch costs periodic reads, and a
-   * server of preview 5 ends it at each write of the map. So further prefixes share one feed of
-   * their whole map.
+   * A feed of a prefix fetches only its own values, but a remote watch costs periodic reads. So
+   * further prefixes share one feed of their whole map.
    */
   public static final int MAX_NARROW_FEEDS = 16;
 

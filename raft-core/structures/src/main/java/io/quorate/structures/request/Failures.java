@@ -4,12 +4,12 @@ package io.quorate.structures.request;
 import io.quorate.CommandFailedException;
 import io.quorate.NodeStoppedException;
 import io.quorate.RaftException;
+import io.quorate.UnavailableException;
 import io.quorate.concurrent.MemoryRetry;
 import io.quorate.concurrent.Waits;
 import io.quorate.structures.LimitExceededException;
 import io.quorate.structures.LockOwnershipLostException;
 import io.quorate.structures.state.Result;
-import io.quorate.text.LegacyPhrases;
 import io.quorate.text.Printable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -57,7 +57,7 @@ public final class Failures {
       case YES, NO, QUEUED -> result;
       case OVER_LIMIT -> throw new LimitExceededException(Printable.line(result.text()));
       case STALE_FENCE -> throw staleFence(result.number());
-      case OLD_VERSION -> throw oldVersion((int) result.number() + 1);
+      case OLD_VERSION -> throw new UnavailableException(Result.RAISE_FIRST);
     };
   }
 
@@ -66,27 +66,21 @@ public final class Failures {
         "the fencing token " + fence + " does not belong to a present holder or leader");
   }
 
-  /** Returns whether a server of an earlier release has refused a question that it cannot read. */
-  public static boolean isFromOldServer(Throwable failure) {
-    return String.valueOf(unwrap(failure).getMessage())
-        .contains(LegacyPhrases.UNKNOWN_KIND + "question");
+  /** Returns whether the group has refused a command because of its version. */
+  public static boolean isOldVersion(Throwable failure) {
+    return String.valueOf(unwrap(failure).getMessage()).contains(Result.RAISE_FIRST);
   }
 
-  static UnsupportedOperationException oldVersion(int needed) {
-    return new UnsupportedOperationException(
-        (needed == 2 ? "a LeasedLock" : "a registration, a transaction or a ProcessLease")
-            + " needs version "
-            + needed
-            + " of the group of the structures: upgrade all servers, and then raise the version (docs/compatibility.md)");
-  }
-
-  /** Explains the failure of a question that servers of preview 4 do not know. */
-  public static RuntimeException explainNewQuestion(Throwable failure) {
-    return isFromOldServer(failure)
-        ? new UnsupportedOperationException(
-            "this read of the structures needs a later release: upgrade all servers",
-            unwrap(failure))
-        : unwrap(failure);
+  /**
+   * Returns the failure of a remote command. A server of preview 9 calls a command invalid if the
+   * group lacks its version, although the same command can succeed later.
+   */
+  public static RuntimeException ofRemoteCommand(Throwable failure) {
+    RuntimeException cause = unwrap(failure);
+    return String.valueOf(cause.getMessage())
+            .matches(".*the command needs version . of the structures")
+        ? new UnavailableException(Result.RAISE_FIRST)
+        : cause;
   }
 
   public static IllegalStateException closed() {

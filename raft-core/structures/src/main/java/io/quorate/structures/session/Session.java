@@ -17,8 +17,6 @@ import io.quorate.structures.request.Group;
 import io.quorate.structures.request.Poller;
 import io.quorate.structures.request.Scheduler;
 import io.quorate.structures.request.Scope;
-import io.quorate.structures.request.VersionGate;
-import io.quorate.structures.request.WriteQueue;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.LockName;
 import io.quorate.structures.state.Question;
@@ -30,7 +28,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -45,8 +42,6 @@ public final class Session {
   private final Scheduler scheduler;
   private final ClaimRemover remover;
   private final LeaseKeeper keeper;
-  private final VersionGate gate;
-  private final WriteQueue writes;
   private final HandleKeeper handles;
   private final Shutdown shutdown;
   private final ProcessLeaseKeeper processLeases;
@@ -75,16 +70,14 @@ public final class Session {
     this.scheduler = scheduler;
     this.remover = new ClaimRemover(group, scheduler, owner, lease);
     this.keeper = new LeaseKeeper(group, scheduler, lease, owner, remover);
-    this.gate = new VersionGate(group, scheduler);
-    this.handles = new HandleKeeper(group, scheduler, keeper, remover, gate);
+    this.handles = new HandleKeeper(group, scheduler, keeper, remover);
     this.shutdown = new Shutdown(scheduler, keeper, remover, this::endLeases);
     this.scope = new Scope(group, scheduler, LOG);
     this.acquisitions =
-        new Acquisition.Context(scope, keeper, gate, new Poller(group, scheduler), this::noteGrant);
+        new Acquisition.Context(scope, keeper, new Poller(group, scheduler), this::noteGrant);
     this.processLeases = new ProcessLeaseKeeper(acquisitions, owner, label);
     this.registrations = new RegistrationContext(acquisitions, owner, label);
     this.listeners = new ListenerContext(scope);
-    this.writes = new WriteQueue(group, scheduler, gate, scope.newFuture());
   }
 
   public Scheduler scheduler() {
@@ -131,29 +124,15 @@ public final class Session {
   public <T> Request<T> command(Command command, Function<Result, T> meaning) {
     return new Request<>(
         this,
-        () -> remover.track(writes.propose(command)).thenApply(Applied::result),
+        () -> remover.track(group.propose(command)).thenApply(Applied::result),
         result -> meaning.apply(Failures.requireAccepted(result)));
   }
 
   public <T> Request<T> read(Question question, Function<Result, T> meaning) {
-    return new Request<>(this, () -> group.read(question), meaning);
-  }
-
-  /** Reads what a server of preview 4 cannot answer. */
-  public <T> Request<T> newRead(Question question, Function<Result, T> meaning) {
     return new Request<>(
         this,
-        () -> group.read(question).exceptionally(failure -> {
-          throw Failures.explainNewQuestion(failure);
-        }),
+        () -> group.read(question),
         result -> meaning.apply(Failures.requireAccepted(result)));
-  }
-
-  /** Sends a write once the group is known to have its version. No later release overtakes it. */
-  public CompletableFuture<Boolean> writeAfterGate(Command command) {
-    return remover
-        .track(writes.proposeAfterGate(command))
-        .thenApply(applied -> Failures.requireAccepted(applied.result()).isYes());
   }
 
   /** Sends a request that has several steps, and waits for it. */
@@ -164,27 +143,17 @@ public final class Session {
 
   /** Sends a request that has several steps, and returns a future for the user. */
   public <T> CompletableFuture<T> async(Supplier<CompletableFuture<T>> request) {
-    return async(2, request);
-  }
-
-  public <T> CompletableFuture<T> async(int version, Supplier<CompletableFuture<T>> request) {
     if (isClosed()) {
       return refuseClosed();
     }
     CompletableFuture<T> future = scope.newFuture();
-    // The gate may fail on the timer, which must never run the user's stages.
-    Executor executor = gate.has(version) ? Runnable::run : scheduler.leaseCallbacks();
-    CompletableFuture<?> unused = request
-        .get()
-        .whenCompleteAsync(
-            (value, failure) -> {
-              if (failure == null) {
-                future.complete(value);
-              } else {
-                future.completeExceptionally(Failures.unwrap(failure));
-              }
-            },
-            executor);
+    CompletableFuture<?> unused = request.get().whenComplete((value, failure) -> {
+      if (failure == null) {
+        future.complete(value);
+      } else {
+        future.completeExceptionally(Failures.unwrap(failure));
+      }
+    });
     return future;
   }
 
@@ -279,7 +248,6 @@ public final class Session {
   /** Refuses requests, and ends all leases. Completes when the holders have been told. */
   private CompletableFuture<?> endLeases() {
     isClosed = true;
-    gate.close();
     return CompletableFuture.allOf(keeper.close(), handles.close());
   }
 

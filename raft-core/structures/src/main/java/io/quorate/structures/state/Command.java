@@ -106,7 +106,7 @@ public sealed interface Command {
   /** Replaces the limits of the group. What exceeds the new limits stays, but cannot grow. */
   record SetLimits(Limits limits) implements Command {}
 
-  /** A command that a server of preview 3 cannot read, so no log of version 1 may contain it. */
+  /** A command that has no effect in a group of version 1. */
   sealed interface OfVersion2 extends Command {
     @Override
     default int version() {
@@ -159,7 +159,7 @@ public sealed interface Command {
     }
   }
 
-  /** A command that a server of preview 4 cannot read. */
+  /** A command that has no effect in a group of version 1 or 2. */
   sealed interface OfVersion3 extends Command {
     @Override
     default int version() {

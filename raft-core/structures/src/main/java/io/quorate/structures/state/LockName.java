@@ -16,7 +16,7 @@ public record LockName(boolean isElection, String name) implements Comparable<Lo
     return new LockName(true, PROCESS + Long.toHexString(owner) + "/" + number);
   }
 
-  /** Returns the election of one registration. Preview 5 takes it for that of a process. */
+  /** Returns the election of one registration. */
   public static LockName ofRegistration(long owner, long number) {
     return new LockName(true, REGISTRATION + Long.toHexString(owner) + "/" + number);
   }

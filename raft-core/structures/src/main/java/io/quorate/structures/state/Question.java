@@ -46,7 +46,10 @@ public sealed interface Question {
     }
   }
 
-  /** The number is the version of the group, or {@link #RISING} while a new group raises it. */
+  /**
+   * Clients of preview 9 ask this before their first command of version 2 or 3. The number is the
+   * version of the group, or {@link #RISING} if they should ask again.
+   */
   record Version() implements Question {
     public static final long RISING = 0;
   }

@@ -14,6 +14,10 @@ public record Result(Status status, long number, @Nullable Bytes value) {
   static final Result NO = new Result(Status.NO, 0, null);
   static final Result QUEUED = new Result(Status.QUEUED, 0, null);
 
+  /** The message for {@link Status#OLD_VERSION}. */
+  public static final String RAISE_FIRST =
+      "the group of the structures does not have version 3 yet: raise it with quorate version 3 --group N, which names any member that prevents it";
+
   /** The outcomes. None of the three refusals has changed the state. */
   public enum Status {
     YES,

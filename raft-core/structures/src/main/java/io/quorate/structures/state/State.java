@@ -27,9 +27,8 @@ import java.util.function.Function;
  * </pre>
  *
  * The tables are the claims, the counters, the entries of maps, and their removals. The format is
- * the version of the last command, so a server of preview 3 reads all snapshots of version 1.
- * Format 2 adds the end of the pause between two steps of an expiry, and format 3 the table of the
- * owners.
+ * the version of the last command. Format 2 adds the end of the pause between two steps of an
+ * expiry, and format 3 the table of the owners.
  */
 final class State {
   private static final int MAGIC = 0x51535452; // "QSTR"

@@ -5,6 +5,7 @@ import io.quorate.Entry;
 import io.quorate.RaftConfig;
 import io.quorate.RaftUsage;
 import io.quorate.TimedStateMachine;
+import io.quorate.UnavailableException;
 import io.quorate.WatchKeys;
 import io.quorate.client.BuiltInMachine;
 import io.quorate.client.HeldLock;
@@ -37,12 +38,6 @@ public final class StructuresMachine
 
   /** The time of the last command, from which a question counts the leases of version 1. */
   private long lastTime;
-
-  /** The version of the state, for the threads that validate. */
-  private volatile int appliedVersion = 1;
-
-  /** Whether this server has created the group, which then raises its version by itself. */
-  private volatile boolean isNewGroup;
 
   /** Creates an empty state. The provider of a module's service must have this constructor. */
   public StructuresMachine() {
@@ -77,16 +72,13 @@ public final class StructuresMachine
   }
 
   @Override
-  public void onStart(RaftConfig config, boolean isBootstrap) {
-    isNewGroup = isBootstrap;
-    observer.onStart(config.maxClockDrift());
+  public int baseVersion() {
+    return 3; // A later version must be the operator's choice, because it ends the way back.
   }
 
   @Override
-  public @Nullable String limitsOf(int version) {
-    return version >= 2
-        ? null
-        : "wrong clocks can end a lease early, and each LeasedLock is refused";
+  public void onStart(RaftConfig config) {
+    observer.onStart(config.maxClockDrift());
   }
 
   @Override
@@ -105,10 +97,6 @@ public final class StructuresMachine
     if (command instanceof Command.SetLimits set && !set.limits().equals(ownLimits)) {
       throw new IllegalArgumentException("only the settings of a server can change the limits");
     }
-    if (command.version() > appliedVersion && command.version() > groupVersion()) {
-      throw new IllegalArgumentException(
-          "the command needs version " + command.version() + " of the structures");
-    }
   }
 
   @Override
@@ -118,10 +106,7 @@ public final class StructuresMachine
     if (command.version() > entry.version()) {
       return new Result(Result.Status.OLD_VERSION, entry.version(), null);
     }
-    if (entry.version() > state.version) {
-      state.version = entry.version();
-      appliedVersion = state.version;
-    }
+    state.version = Math.max(state.version, entry.version());
     heap.check(command instanceof Command.SetLimits set ? set.limits() : state.limits());
     state.sequence.followTerm(entry.term(), now);
     if (command instanceof Command.Fenced write
@@ -247,13 +232,14 @@ public final class StructuresMachine
 
   @Override
   public Command releaseOf(String lock, long fence) {
-    return groupVersion() >= 3
-        ? new Command.RevokeHandle(lock, fence)
-        : new Command.ReleaseHandle(lock, fence, 0);
+    return new Command.RevokeHandle(lock, fence);
   }
 
   @Override
   public boolean hasReleased(Result result) {
+    if (result.status() == Result.Status.OLD_VERSION) {
+      throw new UnavailableException(Result.RAISE_FIRST);
+    }
     return result.isYes();
   }
 
@@ -312,15 +298,10 @@ public final class StructuresMachine
     usage = Usage.of(state);
     planOrphans();
     lastTime = state.sequence.last() / 1000;
-    appliedVersion = state.version;
   }
 
   private int groupVersion() {
-    int version = appliedVersion == VERSION ? VERSION : configuredVersion.getAsInt();
-    if (appliedVersion > 1) {
-      return Math.max(version, appliedVersion);
-    }
-    // Beside a server of preview 4, a new group rises only to version 2.
-    return isNewGroup && version < 2 ? (int) Question.Version.RISING : version;
+    int configured = configuredVersion.getAsInt();
+    return state.version > 1 ? Math.max(configured, state.version) : configured;
   }
 }

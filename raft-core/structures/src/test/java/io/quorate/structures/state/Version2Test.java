@@ -3,7 +3,6 @@ package io.quorate.structures.state;
 
 import static io.quorate.structures.state.Command.NO_FENCE;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.Entry;
 import io.quorate.client.UrgentCommands;
@@ -78,11 +77,10 @@ class Version2Test {
   }
 
   @Test
-  void version1RefusesTheNewCommandsBeforeTheLogAndInIt() {
+  void version1RefusesTheNewCommands() {
     apply(acquire(1, "a"), START, 1);
     long digest = machine.digest();
     for (Command command : NEW_COMMANDS) {
-      assertThatThrownBy(() -> machine.validate(command)).hasMessageContaining("version 2");
       assertThat(apply(command, START, 1).status()).isEqualTo(Result.Status.OLD_VERSION);
     }
     assertThat(machine.digest()).isEqualTo(digest);

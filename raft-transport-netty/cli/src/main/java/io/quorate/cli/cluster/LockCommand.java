@@ -162,10 +162,7 @@ public final class LockCommand {
             case HANDLE -> "its holder has the token " + held.fence();
             case LOCK -> "a thread holds it, so it ends with that process";
             case ELECTION -> "that is an election, whose leadership ends with the leader's process";
-            case RELEASED ->
-              held.fence() == token
-                  ? "cutting a delayed release short needs version 3 of the structures"
-                  : "its delayed release has the token " + held.fence();
+            case RELEASED -> "its delayed release has the token " + held.fence();
           })
           .findAny();
     }

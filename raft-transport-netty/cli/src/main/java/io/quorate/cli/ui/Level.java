@@ -3,7 +3,6 @@ package io.quorate.cli.ui;
 
 import io.quorate.cli.status.Availability;
 import io.quorate.model.Finding;
-import io.quorate.text.FindingKind;
 import io.quorate.text.FindingKind.Trait;
 import java.util.Locale;
 
@@ -24,9 +23,6 @@ enum Level {
   }
 
   static Level of(Finding finding) {
-    if (FindingKind.OLD_VERSION.is(finding.kind())) {
-      return INFO;
-    }
     return Trait.GRAVE.isOf(finding.kind()) ? BAD : WARN;
   }
 

@@ -15,14 +15,6 @@ class ClusterStatusTest {
   private static final NodeId A = NodeId.of("a");
 
   @Test
-  @DisplayName("an old version is shown, but does not stop a rolling upgrade")
-  void oldVersion() {
-    assertThat(with("old-version").isHealthy()).isTrue();
-    assertThat(with("old-version").text().toString()).contains("It has old-version.");
-    assertThat(with("old-version", "behind").isHealthy()).isFalse();
-  }
-
-  @Test
   @DisplayName("a degraded server is shown, but changes no exit code")
   void degraded() {
     assertThat(with("degraded").isHealthy()).isTrue();
