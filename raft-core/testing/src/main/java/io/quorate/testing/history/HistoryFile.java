@@ -3,6 +3,7 @@ package io.quorate.testing.history;
 
 import io.quorate.testing.history.History.Handle;
 import io.quorate.testing.history.History.Recorder;
+import io.quorate.text.UserInput;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.HashMap;
@@ -46,7 +47,8 @@ import org.jspecify.annotations.Nullable;
  *   <tr><td>add</td><td>an integer</td><td>the new count, or none if it is not known</td></tr>
  * </table>
  *
- * <p>Empty lines are ignored. Anything else is an error.
+ * <p>Empty lines are ignored. Anything else is an error. This class needs
+ * {@code com.fasterxml.jackson.core:jackson-core}, which is an optional dependency.
  */
 public final class HistoryFile {
   private static final List<String> NAMES =
@@ -70,10 +72,14 @@ public final class HistoryFile {
     HistoryFile file = new HistoryFile();
     for (String line = text.readLine(); line != null; line = text.readLine()) {
       file.line++;
-      // Editors on Windows begin a file with a byte order mark.
-      String content = file.line == 1 && line.startsWith("\uFEFF") ? line.substring(1) : line;
-      if (!content.isBlank()) {
-        file.event(JsonLine.parse(content, file.line));
+      String content = UserInput.strip(line);
+      try {
+        if (!content.isEmpty()) {
+          file.event(JsonLine.parse(content, file.line));
+        }
+      } catch (NoClassDefFoundError e) {
+        throw new IOException(
+            "a history file needs com.fasterxml.jackson.core:jackson-core on the class path", e);
       }
     }
     return file.recorder.history();
