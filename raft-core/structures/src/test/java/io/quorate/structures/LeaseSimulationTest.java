@@ -74,8 +74,7 @@ class LeaseSimulationTest {
   void locksHoldWhileFollowersReplaceASlowLeader() {
     assertThat(plans(FIRST, Long.getLong("leases.last", 30), feature -> !feature.isAboutLoad())
             .filter(plan -> plan.settings().has(RunFeature.SLOW_LEADER))
-            .filter(plan ->
-                plan.settings().has(RunFeature.EXTENSIONS) && plan.settings().voters() >= 3)
+            .filter(plan -> plan.settings().voters() >= 3)
             .flatMap(plan -> play(plan, Formats.COMMANDS, new Trace()).stream()))
         .isEmpty();
     System.out.println(
