@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.simulation.plan;
 
+import io.quorate.text.UserInput;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -68,8 +69,7 @@ public record Plan(Settings settings, List<Event> events) {
     Settings settings = null;
     List<Event> events = new ArrayList<>();
     for (int i = 0; i < lines.size(); i++) {
-      String line =
-          lines.get(i).replaceAll("^\uFEFF|#.*", "").strip(); // a byte order mark, a comment
+      String line = UserInput.strip(lines.get(i).replaceAll("#.*", ""));
       try {
         if (line.startsWith(SETTINGS + " ")) {
           if (settings != null) {
