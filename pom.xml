@@ -125,7 +125,9 @@
     <!-- With -am, most modules do not have the test that -Dtest names. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <test.log.level>off</test.log.level>
-    <!-- The default build names only the tests that fail. Longer builds show their progress. -->
+    <!-- The default build names only the tests that fail, and what tests print goes to target/surefire-reports.
+         The other builds show both. .mvn/jvm.config silences the routine lines of plugins. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <surefire.printSummary>false</surefire.printSummary>
   </properties>
 
@@ -732,6 +734,7 @@
       <id>slow</id>
       <properties>
         <excludedGroups>thorough</excludedGroups>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
         <surefire.printSummary>true</surefire.printSummary>
         <campaign.compiler>${test.optimizer}</campaign.compiler>
         <small.forkCount>3</small.forkCount>
@@ -748,6 +751,7 @@
       </activation>
       <properties>
         <excludedGroups/>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
         <surefire.printSummary>true</surefire.printSummary>
         <campaign.compiler>${test.optimizer}</campaign.compiler>
       </properties>
@@ -788,6 +792,7 @@
       <properties>
         <quorate.thorough>true</quorate.thorough>
         <excludedGroups/>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
         <surefire.printSummary>true</surefire.printSummary>
         <jqwik.tries>1000</jqwik.tries>
         <fuzz.seconds>5</fuzz.seconds>
