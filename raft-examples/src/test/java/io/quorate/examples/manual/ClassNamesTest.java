@@ -62,6 +62,9 @@ class ClassNamesTest {
     List<String> missing = new ArrayList<>();
     int checked = 0;
     for (Page page : Page.ALL) {
+      if (page.toString().endsWith("CHANGELOG.md")) {
+        continue; // It names what is gone.
+      }
       for (String span : withoutForeignColumns(page).codeSpans()) {
         Matcher name = NAME.matcher(span);
         if (name.matches() && !FOREIGN.contains(span)) {

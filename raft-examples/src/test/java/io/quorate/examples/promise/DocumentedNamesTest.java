@@ -19,6 +19,7 @@ class DocumentedNamesTest {
       io.quorate.Commit: commands is int | io.quorate.Commit
       raft.apply [node=n1] is a TIMER in seconds | raft.apply
       quorate.cache-bytes defaults to 16MiB | quorate.cache-bytes
+      raft.findings [kind=cut-off, node=n1] is a GAUGE | cut-off
       cut-off | cut-off
       """)
   void aShownNameEndsOnlyWithAnUpgradeStep(String fact, String name) {
