@@ -4,9 +4,6 @@ package io.quorate.examples.manual;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.Quorate;
-import io.quorate.cli.lock.LockRunCommand;
-import io.quorate.cli.map.MapCommand;
-import io.quorate.cli.server.ServerCommand;
 import io.quorate.examples.counter.CounterMain;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -43,10 +40,7 @@ class CommandNamesTest {
   @Test
   @DisplayName("quorate has every subcommand and option that the manual shows")
   void quorate() {
-    CommandLine program = new CommandLine(Quorate.class)
-        .addSubcommand(MapCommand.class)
-        .addSubcommand(ServerCommand.class);
-    program.getSubcommands().get("lock").addSubcommand(LockRunCommand.class);
+    CommandLine program = new CommandLine(Quorate.class);
     requireAll("(?:^quorate|quorate\\.jar) ([^|;&>]+)", words -> accepts(program, words));
   }
 

@@ -10,9 +10,6 @@ import io.quorate.RaftNode;
 import io.quorate.RaftServer;
 import io.quorate.StateMachine;
 import io.quorate.cli.Quorate;
-import io.quorate.cli.lock.LockRunCommand;
-import io.quorate.cli.map.MapCommand;
-import io.quorate.cli.server.ServerCommand;
 import io.quorate.fixtures.Await;
 import io.quorate.fixtures.ChildProcess;
 import io.quorate.fixtures.Jvm;
@@ -49,7 +46,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
-import picocli.CommandLine;
 
 /** The promise of the program {@code quorate}. */
 @Isolated("replaces the standard streams")
@@ -90,13 +86,8 @@ class QuorateCommandsTest {
   @Test
   @DisplayName("quorate keeps its commands, options, arguments and environment variables")
   void keepsTheCommandLine() throws IOException {
-    // The program adds these commands at its start, because they need the structures.
-    CommandLine all = new CommandLine(Quorate.class)
-        .addSubcommand(MapCommand.class)
-        .addSubcommand(ServerCommand.class);
-    all.getSubcommands().get("lock").addSubcommand(LockRunCommand.class);
-
-    new Promise(MODULE, "command-line.txt").checkCommandLine(CommandLines.of("quorate", all));
+    new Promise(MODULE, "command-line.txt")
+        .checkCommandLine(CommandLines.of("quorate", Quorate.class));
   }
 
   @Test
