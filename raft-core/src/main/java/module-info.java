@@ -79,21 +79,7 @@ module io.quorate {
       io.quorate.testing,
       io.quorate.transport.netty;
 
-  // The model checker compares states field by field.
-  opens io.quorate.core to
-      io.quorate.testing;
-  opens io.quorate.core.api to
-      io.quorate.testing;
-  opens io.quorate.core.clock to
-      io.quorate.testing;
-  opens io.quorate.core.log to
-      io.quorate.testing;
-  opens io.quorate.core.progress to
-      io.quorate.testing;
-  opens io.quorate.core.quorum to
-      io.quorate.testing;
-  opens io.quorate.core.waits to
-      io.quorate.testing;
+  // The contract kits name the field in which a message or a stored value differs.
   opens io.quorate.message to
       io.quorate.testing;
   opens io.quorate.model to

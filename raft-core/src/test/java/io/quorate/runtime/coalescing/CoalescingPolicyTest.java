@@ -10,10 +10,11 @@ import io.quorate.RaftNode;
 import io.quorate.ReadConsistency;
 import io.quorate.core.api.Effect;
 import io.quorate.message.AppendEntries;
+import io.quorate.message.ExtensionMessage;
 import io.quorate.message.Message;
 import io.quorate.message.PatienceMessage;
-import io.quorate.message.ReadIndex;
 import io.quorate.message.ReadIndexResponse;
+import io.quorate.message.ReadQuestion;
 import io.quorate.message.RequestVoteResponse;
 import io.quorate.message.TimeoutNow;
 import io.quorate.model.Bytes;
@@ -64,8 +65,9 @@ class CoalescingPolicyTest {
         new AppendEntries(LogId.FIRST, B, A, 1, 1, EntryId.NONE, List.of(), 0, 0));
     server.workers.runAll();
     for (Message message : server.transport.takeSent()) {
-      if (message instanceof ReadIndex read) {
-        server.transport.deliver(new ReadIndexResponse(LogId.FIRST, B, A, 1, read.request(), 0));
+      if (ReadQuestion.isIn(message)) {
+        long request = ReadQuestion.of((ExtensionMessage) message).request();
+        server.transport.deliver(new ReadIndexResponse(LogId.FIRST, B, A, 1, request, 0));
       }
     }
     server.workers.pass(10 * DELAY);

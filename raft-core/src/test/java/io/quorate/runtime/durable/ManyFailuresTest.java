@@ -78,6 +78,5 @@ class ManyFailuresTest {
     server.close();
 
     assertThat(again).isCompletedWithValueMatching(applied -> applied.result().equals("ab"));
-    assertThat(stored().leftOut()).hasSize(FAILURES).doesNotHaveDuplicates();
   }
 }

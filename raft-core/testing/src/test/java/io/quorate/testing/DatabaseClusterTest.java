@@ -216,14 +216,17 @@ class DatabaseClusterTest {
   }
 
   @Test
-  @DisplayName("a member that has never told its release makes the others keep their copies")
+  @DisplayName("a member that has never answered costs the others no copies")
   void unknownMember() {
     NodeId added = cluster.join();
     cluster.crash(added);
     cluster.await(cluster.node(leader).changeUnchecked(change -> change.addLearner(added)));
     add(80);
-    assertThat(cluster.stateMachine(leader).calls).contains("snapshot");
-    assertThat(cluster.stateMachine(follower).calls).contains("snapshot");
+    assertThat(cluster.stateMachine(leader).calls)
+        .as("for the new member")
+        .containsExactly("snapshot");
+    assertThat(cluster.stateMachine(follower).calls).isEmpty();
+    assertThat(cluster.node(follower).status().snapshotIndex()).isGreaterThan(70);
   }
 
   @Test

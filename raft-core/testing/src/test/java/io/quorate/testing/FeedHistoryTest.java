@@ -71,8 +71,8 @@ class FeedHistoryTest {
         assertThat(firstIndex(cluster)).isGreaterThan(first);
       }
       assertThat(cluster.stateMachine(cluster.leader()).captures)
-          .as("one stored copy, and then a kept capture for each member")
-          .isEqualTo(3);
+          .as("a kept capture for each member")
+          .isEqualTo(4);
     }
   }
 

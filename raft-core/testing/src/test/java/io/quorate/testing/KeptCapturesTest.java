@@ -24,23 +24,27 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class KeptCapturesTest {
   private final Path home;
-  private final TestCluster<Long, Long, FileCounter> cluster;
-  private final NodeId leader;
-  private final NodeId follower;
-  private final NodeId other;
-  private final FileCounter sender;
+  private TestCluster<Long, Long, FileCounter> cluster;
+  private NodeId leader;
+  private NodeId follower;
+  private NodeId other;
+  private FileCounter sender;
   private long sum;
 
   KeptCapturesTest(@TempDir Path home) {
     this.home = home;
+    start(home, SnapshotPolicy.ON_DEMAND.toBuilder());
+  }
+
+  private void start(Path directory, SnapshotPolicy.Builder policy) {
     RaftConfig config = RaftConfig.builder()
-        .snapshots(SnapshotPolicy.ON_DEMAND.toBuilder()
+        .snapshots(policy
             .everyEntries(10)
             .trailingEntries(0)
             .maxBytesPerSecond(FileCounter.TABLE_BYTES / 10)
             .build())
         .build();
-    cluster = TestCluster.startOnDisk(3, 1, config, home, FileCounter::new, Codec.int64());
+    cluster = TestCluster.startOnDisk(3, 1, config, directory, FileCounter::new, Codec.int64());
     leader = cluster.leader();
     List<NodeId> rest =
         cluster.servers().stream().filter(id -> !id.equals(leader)).toList();
@@ -234,9 +238,9 @@ class KeptCapturesTest {
   @Test
   @DisplayName("a group with periodic copies also gets a copy for a backup")
   void periodicCopies() {
-    NodeId silent = cluster.join();
-    cluster.crash(silent);
-    cluster.await(cluster.node(leader).changeUnchecked(change -> change.addLearner(silent)));
+    List<NodeId> all = List.copyOf(cluster.servers());
+    cluster.close();
+    start(home.resolve("designated"), SnapshotPolicy.ON_DEMAND.toBuilder().designated(all));
     add(80);
     backUp("first");
     add(1);

@@ -83,12 +83,12 @@ class RarePlansTest {
   }
 
   @Test
-  @DisplayName("the keys are not on yet when a forced configuration gets a new member")
+  @DisplayName("keys work while a member has never run, and after a forced configuration")
   void keysBeginAfterForce() throws PlanException {
     String settings = "requestMillis=100 electionMillis=30 heartbeatMillis=7 stayDown=n3"
         + " features=forced-configuration,idempotency-keys";
     assertThat(play(settings, "0.000ms crash server=n3 keep=1.0"))
-        .contains("waits for the keys after UnavailableException");
+        .contains("key: answered again", "drill: forced configuration");
   }
 
   @Test

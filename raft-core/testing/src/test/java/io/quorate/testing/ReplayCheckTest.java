@@ -187,7 +187,11 @@ class ReplayCheckTest {
 
     ALL.forEach(id -> restart(id, RIGHT));
     pass(5);
+    // Once two servers have stopped, the third one may never learn that the entries are committed.
+    assertThat(ALL).noneMatch(servers::isReady);
     assertThat(ALL)
+        .filteredOn(id -> stopReason(id) != null)
+        .hasSizeGreaterThan(1)
         .allSatisfy(id -> assertThat(stopReason(id))
             .contains("left out the failed command at entry " + failed + ".", "digestVersion"));
 

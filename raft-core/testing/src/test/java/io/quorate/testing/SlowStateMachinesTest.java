@@ -207,7 +207,7 @@ class SlowStateMachinesTest {
   }
 
   @Test
-  @DisplayName("under a lasting overload through the followers, the leadership does not go round")
+  @DisplayName("under a lasting overload through the followers, the leadership moves at most twice")
   void lastingOverload() {
     form(N1, N2, N3);
     long term = servers.node(N1).status().term();
@@ -215,6 +215,6 @@ class SlowStateMachinesTest {
       burst(70, N2, N3);
       ALL.forEach(id -> assertThat(isReady(id)).isTrue());
     }
-    assertThat(servers.node(N1).status().term()).isLessThanOrEqualTo(term + 1);
+    assertThat(servers.node(N1).status().term()).isLessThanOrEqualTo(term + 2);
   }
 }

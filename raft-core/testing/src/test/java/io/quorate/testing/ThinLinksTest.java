@@ -9,13 +9,11 @@ import io.quorate.RaftConfig;
 import io.quorate.StateMachine;
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientResponse;
-import io.quorate.client.RequestFlag;
 import io.quorate.client.StatusFormat;
 import io.quorate.model.Bytes;
 import io.quorate.model.Finding;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
-import io.quorate.wire.Fields;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -151,17 +149,15 @@ class ThinLinksTest {
   }
 
   @Test
-  @DisplayName("timeouts from 500 ms on are reported, but only to clients that ask for advisories")
+  @DisplayName("timeouts from 500 ms on are reported")
   void degraded() {
     start(RaftConfig.DEFAULT);
     cluster.network().slow(N2, N1, Duration.ofMillis(700).toNanos());
-    Fields advisories = RequestFlag.ADVISORIES.addTo(Fields.NONE);
     readOnN2(Duration.ofMillis(499));
-    assertThat(reportedByN2(advisories)).isEmpty();
+    assertThat(reportedByN2()).isEmpty();
     readOnN2(Duration.ofMillis(500));
 
-    assertThat(reportedByN2(advisories)).containsExactly("degraded");
-    assertThat(reportedByN2(Fields.NONE)).isEmpty();
+    assertThat(reportedByN2()).containsExactly("degraded");
     assertThat(cluster.node(N2).health().ready()).isTrue();
     assertThat(cluster.latestTermLed()).isEqualTo(firstTerm);
   }
@@ -174,8 +170,8 @@ class ThinLinksTest {
     }
   }
 
-  private List<String> reportedByN2(Fields fields) {
-    var request = new ClientRequest(GroupId.FIRST, 1_000, new ClientRequest.Status(), fields);
+  private List<String> reportedByN2() {
+    var request = new ClientRequest(GroupId.FIRST, 1_000, new ClientRequest.Status());
     Bytes answer = cluster.await(cluster.network().askAsOperator(N2, request.toBytes()));
     return StatusFormat.read(ClientResponse.fromBytes(answer).content())
         .health()
@@ -198,20 +194,6 @@ class ThinLinksTest {
     assertThat(lost).isCompletedExceptionally();
     assertThat(findings).isEmpty();
     assertThat(cluster.latestTermLed()).isEqualTo(firstTerm);
-  }
-
-  @Test
-  @DisplayName("a command that waits for idempotency keys does not count as a slow one")
-  void waitsForKeys() {
-    start(RaftConfig.DEFAULT);
-    cluster.crash(N3);
-    cluster.keys(Codec.int64(), Duration.ofHours(1));
-    NodeId follower = cluster.leader().equals(N1) ? N2 : N1;
-    CompletableFuture<?> held = cluster.node(follower).proposeOnce("key", Bytes.utf8("x"));
-    cluster.advance(Duration.ofSeconds(9));
-
-    assertThat(held).isNotDone();
-    assertThat(cluster.node(follower).health().findings()).isEmpty();
   }
 
   @Test

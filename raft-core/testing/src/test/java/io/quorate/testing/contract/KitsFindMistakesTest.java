@@ -7,9 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.memory.MemoryDisk;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.memory.MemoryNetwork;
+import io.quorate.message.ExtensionMessage;
 import io.quorate.message.Message;
 import io.quorate.message.MessageCodec;
 import io.quorate.message.TimeoutNow;
+import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.Fork;
 import io.quorate.model.HardState;
@@ -134,6 +136,16 @@ class KitsFindMistakesTest {
     assertThatThrownBy(
             () -> run(MessageChecks::carriesWholeBatches, Long.MAX_VALUE, all -> all.subList(0, 1)))
         .hasMessageContaining("positions [1, 2,");
+  }
+
+  @Test
+  void findsATransportThatLosesTheContentOfExtensions() {
+    UnaryOperator<List<Message>> mistake = all -> all.get(0) instanceof ExtensionMessage one
+        ? List.of(new ExtensionMessage(
+            one.log(), one.from(), one.to(), one.term(), one.kind(), Bytes.EMPTY))
+        : all;
+    assertThatThrownBy(() -> run(MessageChecks::carriesExtensions, Long.MAX_VALUE, mistake))
+        .hasMessageContaining("a delivered ExtensionMessage");
   }
 
   @Test

@@ -33,13 +33,6 @@ class ListedIdentitiesTest {
   }
 
   @Test
-  void trustsTheMembersOfAnEarlierRelease() {
-    identities.onPage(GIVEN, Map.of());
-    assertThat(identities.onPage(NEAR, Map.of(GroupId.FIRST, "any"))).isNull();
-    identities.requireVerified(GroupId.FIRST);
-  }
-
-  @Test
   void doesNotTrustTheMembersOfANewServer() {
     identities.onPage(GIVEN, Map.of(GroupId.FIRST, ""));
     assertThat(identities.onPage(NEAR, Map.of(GroupId.FIRST, "any"))).contains("no given server");

@@ -92,9 +92,6 @@ public enum RunFeature {
 
   // The runs of a user's workload have none of the following features; see isForUsers.
 
-  /** Has no effect, because every run has extensions. A test of the structures filters by it. */
-  EXTENSIONS(1),
-
   /** A leader's heartbeats arrive, but commands wait, so that its followers challenge it. */
   SLOW_LEADER(4, SlowLeaderScripts::draw),
 
@@ -164,7 +161,7 @@ public enum RunFeature {
    * users nothing about their state machines, and would change the runs of their seeds.
    */
   public boolean isForUsers() {
-    return compareTo(EXTENSIONS) < 0;
+    return compareTo(SLOW_LEADER) < 0;
   }
 
   /** Returns whether this feature tests how the library bears load or strangers. */

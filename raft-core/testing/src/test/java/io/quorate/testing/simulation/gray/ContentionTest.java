@@ -49,6 +49,10 @@ class ContentionTest {
     assertThat(oracle.judge(spoiled).result()).isEqualTo(Verdict.Result.FAILED);
   }
 
+  private static ContentionPlan burst(long seed, Entrance entrance, int rate, Transfer transfer) {
+    return new ContentionPlan(seed, Cause.BURST, entrance, rate, ContentionPlan.MINUTE, transfer);
+  }
+
   private static Command late(Command command) {
     return new Command(
         command.role(),
@@ -116,9 +120,12 @@ class ContentionTest {
   @Test
   @DisplayName("a trailing follower, and a client after an early transfer, use the capacity")
   void lateCommands() {
-    for (long seed : List.of(2091L, 3117L, 6135L, 6704L)) {
-      Contention real =
-          ContentionRun.play(ContentionPlan.draw(seed), new Timeline(Timeline.Detail.NOTHING));
+    for (ContentionPlan plan : List.of(
+        burst(2091, Entrance.FOLLOWER, 13, new Transfer(Settings.server(3), 5_244)),
+        burst(3117, Entrance.CLIENT_OF_LEADER, 13, new Transfer(Settings.server(2), 2_884)),
+        burst(6135, Entrance.CLIENT_OF_FOLLOWER, 29, new Transfer(Settings.server(2), 59_375)),
+        burst(6704, Entrance.CLIENT_OF_LEADER, 24, new Transfer(Settings.server(3), 2_905)))) {
+      Contention real = ContentionRun.play(plan, new Timeline(Timeline.Detail.NOTHING));
       assertTellsApart(ContentionOracle.CAPACITY_USED, real, Role.CAUSE, ContentionTest::unknown);
     }
   }
