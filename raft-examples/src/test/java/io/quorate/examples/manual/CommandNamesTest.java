@@ -4,6 +4,7 @@ package io.quorate.examples.manual;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.Quorate;
+import io.quorate.cli.lock.LockRunCommand;
 import io.quorate.examples.counter.CounterMain;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -41,6 +42,7 @@ class CommandNamesTest {
   @DisplayName("quorate has every subcommand and option that the manual shows")
   void quorate() {
     CommandLine program = new CommandLine(Quorate.class);
+    program.getSubcommands().get("lock").addSubcommand(LockRunCommand.class);
     requireAll("(?:^quorate|quorate\\.jar) ([^|;&>]+)", words -> accepts(program, words));
   }
 

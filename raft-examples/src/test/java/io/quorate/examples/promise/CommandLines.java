@@ -20,7 +20,10 @@ public final class CommandLines {
 
   /** Returns the facts about a class with the annotations of picocli, and about its subcommands. */
   public static Set<String> of(String program, Class<?> command) {
-    CommandLine line = new CommandLine(command);
+    return of(program, new CommandLine(command));
+  }
+
+  static Set<String> of(String program, CommandLine line) {
     Set<String> facts = new TreeSet<>();
     // Without interpolation, a default names its environment variable instead of the value.
     describe(program, line.setInterpolateVariables(false).getCommandSpec(), facts);

@@ -10,6 +10,7 @@ import io.quorate.RaftNode;
 import io.quorate.RaftServer;
 import io.quorate.StateMachine;
 import io.quorate.cli.Quorate;
+import io.quorate.cli.lock.LockRunCommand;
 import io.quorate.fixtures.Await;
 import io.quorate.fixtures.ChildProcess;
 import io.quorate.fixtures.Jvm;
@@ -46,6 +47,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import picocli.CommandLine;
 
 /** The promise of the program {@code quorate}. */
 @Isolated("replaces the standard streams")
@@ -86,8 +88,11 @@ class QuorateCommandsTest {
   @Test
   @DisplayName("quorate keeps its commands, options, arguments and environment variables")
   void keepsTheCommandLine() throws IOException {
-    new Promise(MODULE, "command-line.txt")
-        .checkCommandLine(CommandLines.of("quorate", Quorate.class));
+    // The program adds this command at its start.
+    CommandLine all = new CommandLine(Quorate.class);
+    all.getSubcommands().get("lock").addSubcommand(LockRunCommand.class);
+
+    new Promise(MODULE, "command-line.txt").checkCommandLine(CommandLines.of("quorate", all));
   }
 
   @Test
