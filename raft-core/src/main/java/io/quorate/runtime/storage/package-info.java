@@ -7,7 +7,7 @@
  *
  * <p>Runs on the threads {@code log-writer} and {@code log-reader}. The start and the deletion of a
  * group write on a thread {@code aside} while their caller waits. May use {@code metrics},
- * {@code context}, {@code feature}, {@code network} and {@code worker}.
+ * {@code context}, {@code network} and {@code worker}.
  */
 @NullMarked
 package io.quorate.runtime.storage;
