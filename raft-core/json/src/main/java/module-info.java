@@ -26,5 +26,5 @@ module io.quorate.json {
       com.fasterxml.jackson.databind;
 
   provides com.fasterxml.jackson.databind.Module with
-      io.quorate.json.format.Frontend.ModuleBinding;
+      io.quorate.json.format.ModuleBinding;
 }

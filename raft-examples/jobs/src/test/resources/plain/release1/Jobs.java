@@ -10,7 +10,7 @@ import io.quorate.jobs.Command.Extend;
 import io.quorate.jobs.Command.Finish;
 import io.quorate.jobs.Command.Submit;
 import io.quorate.jobs.Job.Status;
-import io.quorate.spring.JsonStateMachine;
+import io.quorate.json.JsonStateMachine;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

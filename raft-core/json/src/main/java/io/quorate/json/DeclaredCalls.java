@@ -6,18 +6,12 @@ import static java.util.Objects.requireNonNull;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.quorate.Codec;
-import io.quorate.json.format.Frontend;
 import io.quorate.json.format.StoredJson;
-import io.quorate.json.format.Variants;
 import io.quorate.json.format.VersionMarks;
-import io.quorate.json.format.typed.FormatLog;
 import io.quorate.model.Bytes;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -44,9 +38,6 @@ final class DeclaredCalls<T> {
   private final Class<?> kind;
   private final Map<Class<?>, Replies> replies = new HashMap<>();
 
-  /** The fields whose boxed 0 or false has been examined once. */
-  private final Set<String> warnedBoxes = ConcurrentHashMap.newKeySet();
-
   /** The highest mark of the records, without their results. */
   private final int marked;
 
@@ -61,7 +52,8 @@ final class DeclaredCalls<T> {
     }
     this.root = root;
     this.kind = kind;
-    json = new StoredJson<>(types -> types.constructType(root), Frontend.PLAIN);
+    StoredJson<T> stored = new StoredJson<>(types -> types.constructType(root));
+    json = kind == TypedQuery.class ? stored.withoutGuesses() : stored;
     marked = VersionMarks.declaredBy(json.type()).version();
     Map<JavaType, Replies> byType = new HashMap<>();
     recordsOf(root).forEach(record -> {
@@ -117,10 +109,25 @@ final class DeclaredCalls<T> {
     return found == null ? null : found.json.type();
   }
 
-  /** Throws if a record uses something that the cluster's version lacks. */
+  /**
+   * Throws if a logged command uses something that its version lacks. This verdict is part of the
+   * log's meaning, so it must never change: a boxed 0 or an empty list counts as unused.
+   */
   void requireSupport(T call, int version) {
-    VersionMarks used = marked > version ? json.marksOf(call) : null;
-    if (used != null && used.version() > version) {
+    if (marked > version) {
+      require(json.marksOf(call), version);
+    }
+  }
+
+  /** Throws if the JSON of a new command has a field that the cluster's version lacks. */
+  void requireWritable(T call, int version) {
+    if (marked > version) {
+      require(json.writtenMarksOf(call), version);
+    }
+  }
+
+  private static void require(VersionMarks used, int version) {
+    if (used.version() > version) {
       throw new IllegalArgumentException(used.place() + " needs version " + used.version()
           + ", but the cluster has version " + version + ". "
           + HOW_TO_RAISE.formatted(used.version()));
@@ -129,34 +136,15 @@ final class DeclaredCalls<T> {
 
   /** Returns the codec of a release that supports this version. */
   Codec<T> codec(int supported) {
-    // The bytes of a command are stored, and a retry with a key must repeat them.
-    boolean keepsBoxes = kind == TypedQuery.class && marked > 1;
-    Codec<T> plain = (keepsBoxes ? json.with(Variants.keepingBoxedValues()) : json).codec();
+    Codec<T> plain = json.codec();
     return Codec.of(
         call -> {
           Replies unused = repliesOf(call);
           Bytes bytes = plain.encode(call);
-          int needed = marked > 1 ? neededBy(call, () -> plain.decode(bytes)) : 1;
+          int needed = marked > 1 ? json.writtenMarksOf(call).version() : 1;
           return needed > 1 ? Bytes.utf8("v" + needed + ":" + bytes.toUtf8()) : bytes;
         },
         bytes -> requireNonNull(plain.decode(withoutPrefix(bytes, supported)), "null is no call"));
-  }
-
-  /** Returns the version that a call needs, and warns if its copy lacks a boxed 0 or false. */
-  private int neededBy(T call, Supplier<T> copy) {
-    VersionMarks sent = json.marksOf(call);
-    if (sent.version() == 1 && warnedBoxes.containsAll(sent.omittedBoxes())) {
-      return 1;
-    }
-    // A new server looks for marks in its copy, where a field of the type Object has none.
-    VersionMarks arrived = json.marksOf(copy.get());
-    for (String box : sent.omittedBoxes()) {
-      if (warnedBoxes.add(box) && !arrived.omittedBoxes().contains(box)) {
-        FormatLog.warn(box + " has @Since, so its 0 or false arrives as null. If that makes a"
-            + " difference, declare an Optional.");
-      }
-    }
-    return arrived.version();
   }
 
   private static Bytes withoutPrefix(Bytes bytes, int supported) {

@@ -144,7 +144,7 @@ final class FormatComparison {
             + ". Keep the mark of a released part as it is.");
       } else if (!now.mark.isEmpty() && (was.type + ">" + now.type).matches("[a-z]+>[A-Z]\\w+")) {
         changes.add(place + " has changed from " + was.type + " to " + now.type
-            + ", so a stored 0 or false would come back as null. Keep a primitive type.");
+            + ", so an omitted 0 or false would come back as null. Keep a primitive type.");
       }
       compareTypes(place, was.type, now.type, name.equals(FormatWalk.RESULT) ? Use.RESULT : use);
     });
@@ -159,7 +159,8 @@ final class FormatComparison {
     if (isObject && use == Use.KEYED_COMMAND && !order(one, other).equals(order(other, one))) {
       changes.add(
           other.name + " has its fields in another order, so a retry with an idempotency key"
-              + " counts as another command. Keep the order " + order(one, other) + ".");
+              + " counts as another command. Keep the order with @JsonPropertyOrder({\""
+              + String.join("\", \"", order(one, other)) + "\"}) on the class.");
     }
   }
 

@@ -34,30 +34,16 @@ import io.quorate.json.format.StoredJson;
  *
  * <h2>Values that the codec refuses</h2>
  *
- * {@code encode} throws an {@link IllegalArgumentException} for two kinds of values, at any depth,
- * because their data would be lost:
- *
- * <ul>
- *   <li>An object whose class has {@code transient} fields beside a {@code writeObject}, such as a
- *       multimap of Guava. The JDK's classes, collections, maps, and classes with a serializer or a
- *       {@code @JsonValue} are accepted. So is a {@code writeObject} that only calls
- *       {@code defaultWriteObject}.
- *   <li>An object that would come back as its superclass. The JDK's classes, collections, maps and
- *       enum constants are accepted. So are an anonymous class and a proxy that add no field,
- *       except a proxy of Spring AOP whose data is in its target. A subclass that adds no field, no
- *       method and no annotation that the codec obeys is accepted with a warning, because it loses
- *       only its class.
- * </ul>
- *
- * <p>For the first kind, use plain collections, or name a serializer and a deserializer in
- * annotations of Jackson 2 on the field. For the second kind, declare a sealed type if nothing is
- * stored yet. Otherwise add a field or a kind of command, because sealing a stored class changes
- * its format.
+ * A value arrives with the content and the order that it was sent with, or {@code encode} throws an
+ * {@link IllegalArgumentException} that names the field and the repair. To find out, the codec
+ * reads the JSON back and compares, unless the value consists of records, lists, strings, numbers
+ * and the like. A collection may arrive as another class of its declared type. Hash tables,
+ * {@code Set.of} and {@code Map.of} have no order, so they are written in the order of the JSON of
+ * their keys.
  *
  * <p>A refused command never enters the log. If the codec refuses a result, the command stays
  * applied. A caller on the server still gets the result, but a remote client and a retry with an
- * idempotency key get an {@code OutcomeUnknownException} whose {@code isHandled()} is true. The
- * server logs the cause after "a result could not be encoded".
+ * idempotency key get an {@code OutcomeUnknownException} whose {@code isHandled()} is true.
  *
  * <h2>Annotations that the codec ignores</h2>
  *
@@ -76,21 +62,8 @@ import io.quorate.json.format.StoredJson;
 public final class JsonCodec {
   private JsonCodec() {}
 
-  /**
-   * Returns the codec for a type. It logs a warning, once for each field, if a relative
-   * {@code Path} or {@code File} comes back absolute, if a subclass without members of its own
-   * comes back as its superclass, or if a {@code BigDecimal} that is declared as {@code Object} or
-   * {@code Number} comes back as another class.
-   */
+  /** Returns the codec for a type. */
   public static <T> Codec<T> of(Class<T> type) {
     return StoredJson.of(type).codec();
-  }
-
-  /**
-   * Returns a codec with the same bytes, whose {@code encode} refuses the values about which
-   * {@link #of(Class)} warns.
-   */
-  public static <T> Codec<T> strict(Class<T> type) {
-    return StoredJson.of(type).strictCodec();
   }
 }

@@ -4,11 +4,12 @@ package io.quorate.json;
 import static java.util.Objects.requireNonNull;
 
 import io.quorate.StateMachine;
-import io.quorate.json.format.Frontend;
 import io.quorate.json.format.StoredJson;
 import io.quorate.json.format.StoredState;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * A state machine whose whole state is one object, which it stores in snapshots with the
@@ -82,11 +83,8 @@ import java.io.InputStream;
  *       {@code TreeSet}, comes back as a copy.
  * </ul>
  *
- * <p>A state machine starts with a restored copy of its empty state. The constructor of
- * {@code JsonStateMachine} reports the first difference between the two. It can throw if a sorted
- * collection loses its order, or if a {@code Long}, a {@code BigDecimal} or an object of your own
- * class comes back as another class. In all other cases it logs a warning, and all servers continue
- * with the copy.
+ * <p>A state machine starts with a restored copy of its empty state, so the constructor throws if
+ * that copy would differ.
  *
  * <p>The starter's server for development, {@code TestCluster} and {@code Simulation} try a
  * snapshot after each command. If the state is large and there are many commands, these tools check
@@ -127,14 +125,18 @@ public abstract class JsonStateMachine<S, C, R> implements StateMachine<C, R> {
   protected JsonStateMachine(S empty, JsonSharing sharing) {
     requireNonNull(sharing, "sharing");
     Class<?> machine = getClass();
-    StoredJson<S> json = new StoredJson<>(
-        types -> types
-            .constructType(machine)
-            .findSuperType(JsonStateMachine.class)
-            .containedTypeOrUnknown(0),
-        Frontend.PLAIN);
+    StoredJson<S> json = new StoredJson<>(types -> types
+        .constructType(machine)
+        .findSuperType(JsonStateMachine.class)
+        .containedTypeOrUnknown(0));
     stored = new StoredState<>(json, empty, sharing, machine);
-    state = stored.start(json.type().toCanonical());
+    List<String> problems = new ArrayList<>();
+    S copy = stored.start(problems::add);
+    if (copy == null || !problems.isEmpty()) {
+      throw new IllegalArgumentException(
+          ServiceFormat.list("JSON cannot restore " + json.type().toCanonical() + ":", problems));
+    }
+    state = copy;
   }
 
   /** Returns the state. Keep no reference to it or its parts, because a restore replaces it. */

@@ -4,8 +4,6 @@ package io.quorate.json;
 import io.quorate.StateMachine;
 import io.quorate.json.format.StoredJson;
 import io.quorate.json.format.VersionMarks;
-import io.quorate.json.format.typed.FormatLog;
-import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -34,9 +32,6 @@ final class MistakeCheck<S> {
   /** Index of the last command. */
   long lastIndex;
 
-  /** The mistake of a setup, which runs before the test tools know the state machine. */
-  private @Nullable String ofSetup;
-
   MistakeCheck(StoredJson<S> json, int supported) {
     this.json = json;
     this.supported = supported;
@@ -44,34 +39,11 @@ final class MistakeCheck<S> {
 
   void reportTo(Consumer<String> mistakes) {
     this.mistakes = mistakes;
-    Optional.ofNullable(ofSetup).ifPresent(mistakes);
   }
 
-  /** Runs the setup of a new state, and checks it on every server. */
-  void setUp(S state, Consumer<S> setup) {
-    long before = digestOf(state);
-    setup.accept(state);
-    if (ofSetup == null && digestOf(state) != before) {
-      ofSetup = "the setup of " + state.getClass().getSimpleName() + " changes a stored field, so a"
-          + " restored server differs from the others. withSetup may set only transient fields.";
-      FormatLog.warn(ofSetup);
-      Optional.ofNullable(mistakes).ifPresent(this::reportTo);
-    }
-  }
-
-  /** In a test, returns a query as it arrives from a remote client, if the service has any. */
-  TypedQuery<S, ?> asSent(TypedQuery<S, ?> query, TypedService<S> service) {
+  void onQuery(TypedQuery<S, ?> query) {
     if (queries != null) {
       queries.accept(lastIndex, query);
-    }
-    try {
-      var codec = service.remoteQuery.question();
-      return mistakes != null && service.settings.hasClients
-          ? codec.decode(codec.encode(query))
-          : query;
-    } catch (RuntimeException e) {
-      report(query, "cannot reach a server from a remote client: " + e.getMessage());
-      return query;
     }
   }
 

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.quorate.Codec;
 import io.quorate.OutcomeUnknownException;
-import io.quorate.json.format.Frontend;
 import io.quorate.json.format.StoredJson;
 import io.quorate.json.format.VersionMarks;
 import io.quorate.model.Bytes;
@@ -26,7 +25,7 @@ final class Replies {
   private final Codec<@Nullable Object> codec;
 
   Replies(Function<TypeFactory, JavaType> type) {
-    json = new StoredJson<>(type, Frontend.PLAIN);
+    json = new StoredJson<>(type);
     codec = json.resultCodec();
   }
 

@@ -10,6 +10,7 @@ import io.quorate.transport.netty.RaftClient;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,14 +44,29 @@ interface Route<S> {
     @Override
     public CompletableFuture<Bytes> query(
         TypedQuery<S, ?> query, ReadConsistency consistency, @Nullable Duration timeout) {
-      return timeout == null
-          ? node.read(() -> machine.answer(query), consistency)
-          : node.read(() -> machine.answer(query), consistency, timeout);
+      return withCopy(
+          query,
+          copy -> timeout == null
+              ? node.read(() -> machine.answer(copy), consistency)
+              : node.read(() -> machine.answer(copy), consistency, timeout));
     }
 
     @Override
     public CompletableFuture<Optional<Bytes>> watch(TypedQuery<S, ?> query, Duration timeout) {
-      return node.readWhen(() -> machine.answerIfPresent(query), timeout);
+      return withCopy(query, copy -> node.readWhen(() -> machine.answerIfPresent(copy), timeout));
+    }
+
+    /** Asks the query as it would arrive from a remote client, so that both get the same answer. */
+    private <T> CompletableFuture<T> withCopy(
+        TypedQuery<S, ?> query, Function<TypedQuery<S, ?>, CompletableFuture<T>> ask) {
+      TypedService<S> service = machine.service();
+      TypedQuery<S, ?> copy;
+      try {
+        copy = service.settings.hasClients ? service.queries.json.copyOf(query) : query;
+      } catch (IllegalArgumentException e) {
+        return CompletableFuture.failedFuture(e);
+      }
+      return ask.apply(copy);
     }
   }
 

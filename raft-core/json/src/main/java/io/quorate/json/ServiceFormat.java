@@ -1,11 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.json;
 
-import io.quorate.json.format.CheckedSnapshots;
 import io.quorate.json.format.FormatWalk;
-import io.quorate.json.format.typed.FormatLog;
-import java.io.IOException;
-import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -15,8 +11,9 @@ import java.util.List;
  *
  * @param text the stored format
  * @param problems the types that cannot be stored
+ * @param transients the paths of the transient collections in the state
  */
-record ServiceFormat(String text, List<String> problems) {
+record ServiceFormat(String text, List<String> problems, List<String> transients) {
   static final String CANNOT_STORE = "JSON cannot store these parts of the service:";
 
   static ServiceFormat of(TypedService<?> service) {
@@ -26,9 +23,11 @@ record ServiceFormat(String text, List<String> problems) {
                 ? service.commands
                 : service.queries)
             .resultTypeOf(record));
+    String state = walk.describe(service.state.type(), "state");
+    List<String> transients = walk.transients();
     String roots = "# The stored format of a typed service, as of its last release.\nservice"
         + "\n  version: " + service.settings.version
-        + "\n  state: " + walk.describe(service.state.type(), "state")
+        + "\n  state: " + state
         + "\n  commands: " + walk.describe(service.commands.json.type(), "command")
         + "\n  queries: " + walk.describe(service.queries.json.type(), "query") + "\n";
     // Only a remote client encodes a query.
@@ -36,32 +35,22 @@ record ServiceFormat(String text, List<String> problems) {
         roots + walk.text(),
         walk.problems().stream()
             .filter(problem -> service.settings.hasClients || !problem.startsWith("query("))
-            .toList());
+            .toList(),
+        transients);
   }
 
-  /** Never throws, because a service must start whatever the walk makes of its types. */
-  static void warnOfProblems(TypedService<?> service) {
+  /** Returns the declarations that keep a service from starting, each with its repair. */
+  static List<String> faultsOf(TypedService<?> service) {
+    ServiceFormat format;
     try {
-      List<String> problems = of(service).problems;
-      if (!problems.isEmpty()) {
-        FormatLog.warn(list(CANNOT_STORE, problems));
-      }
-    } catch (RuntimeException | LinkageError | StackOverflowError e) {
-      FormatLog.warn("the types of the service could not be checked: " + e);
+      format = of(service);
+    } catch (StackOverflowError e) {
+      return List.of(); // A generic type expands without end. Its values are still checked.
     }
-  }
-
-  /** Also returns what the empty state loses, of which a server only warns. */
-  static <S> List<String> problemsWithEmptyState(TypedService<S> service) {
-    List<String> all = new ArrayList<>(of(service).problems);
-    try (var capture = new CheckedSnapshots<>(
-            service.state, service.settings.sharing, "the empty state")
-        .capture(service.empty.get(), /* hasDigest= */ true)) {
-      capture.writeTo(OutputStream.nullOutputStream());
-    } catch (IOException | IllegalStateException e) {
-      if (all.isEmpty() || e.getCause() == null) {
-        all.add("in the empty state, " + e.getMessage());
-      }
+    List<String> all = new ArrayList<>(format.problems);
+    if (!service.settings.hasSetup) {
+      format.transients.forEach(path -> all.add(path + ": a restore empties this transient field."
+          + " Rebuild it in withSetup. For a cache that may start empty, pass an empty setup."));
     }
     return all;
   }

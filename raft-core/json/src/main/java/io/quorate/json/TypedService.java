@@ -9,7 +9,6 @@ import io.quorate.Codec;
 import io.quorate.OutcomeUnknownException;
 import io.quorate.Query;
 import io.quorate.RaftNode;
-import io.quorate.json.format.Frontend;
 import io.quorate.json.format.StoredJson;
 import io.quorate.json.format.VersionMarks;
 import io.quorate.json.format.typed.FormatLog;
@@ -17,7 +16,7 @@ import io.quorate.model.Bytes;
 import io.quorate.transport.netty.RaftClient;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -68,7 +67,7 @@ public final class TypedService<S> {
   final Query<TypedQuery<S, ?>, Bytes> remoteQuery;
 
   private final Codec<TypedCommand<S, ?>> commandCodec;
-  private final AtomicBoolean isExamined = new AtomicBoolean();
+  private volatile @Nullable List<String> faults;
 
   /** What the {@code with} methods set. Nothing changes it once a service has it. */
   static final class Settings<S> {
@@ -141,7 +140,7 @@ public final class TypedService<S> {
     Settings<S> settings = new Settings<>();
     settings.version = Math.max(
         VersionMarks.declaredBy(type).version(), Math.max(changing.version(), reading.version()));
-    StoredJson<S> state = new StoredJson<>(changing::stateType, Frontend.PLAIN);
+    StoredJson<S> state = new StoredJson<>(changing::stateType);
     return new TypedService<>(requireNonNull(empty, "empty"), state, changing, reading, settings);
   }
 
@@ -219,16 +218,19 @@ public final class TypedService<S> {
   }
 
   /**
-   * Returns a state machine with an empty state, for one start of one server. The first call warns
-   * of the declared types that JSON cannot store, which do no harm while their fields are empty.
+   * Returns a state machine with an empty state, for one start of one server.
    *
-   * @throws IllegalArgumentException if JSON cannot restore the empty state
+   * @throws IllegalArgumentException if JSON could not store or read a declared type, if a restore
+   *     would change the empty state, if the setup writes a stored field, or if the state has a
+   *     transient collection and no setup. The message names all of these, with their repairs.
    */
   public TypedStateMachine<S> newStateMachine() {
-    if (!isExamined.getAndSet(true)) {
-      ServiceFormat.warnOfProblems(this);
+    List<String> known = faults;
+    if (known == null) {
+      known = ServiceFormat.faultsOf(this);
+      faults = known;
     }
-    return new TypedStateMachine<>(this);
+    return new TypedStateMachine<>(this, known);
   }
 
   /** Returns the builder of a remote client. It needs {@code raft-transport-netty}. */

@@ -15,7 +15,10 @@ import io.quorate.runtime.digest.PacedDigests;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +39,10 @@ public final class TypedStateMachine<S> extends PacedDigests
     implements TimedStateMachine<TypedCommand<S, ?>, Bytes> {
   private static final String NOT_UNDONE = ", and nothing undoes that change";
 
+  private static final String SETUP_WRITES = "the setup changes a stored field, so a restored"
+      + " server would differ from the others. Let withSetup set only transient fields, and give"
+      + " the stored field that value in its initializer.";
+
   private final TypedService<S> service;
   private final StoredState<S> stored;
   private final PacedDigest<S> digest;
@@ -46,7 +53,8 @@ public final class TypedStateMachine<S> extends PacedDigests
   /** The test tools find this field by its name, and compare no other field of this class. */
   private S state;
 
-  TypedStateMachine(TypedService<S> service) {
+  /** Creates a replica, unless the service has these faults of its types, or further ones. */
+  TypedStateMachine(TypedService<S> service, List<String> faults) {
     this.service = service;
     Class<?> type = service.state.type().getRawClass();
     S empty = service.empty.get();
@@ -54,18 +62,34 @@ public final class TypedStateMachine<S> extends PacedDigests
       throw new IllegalArgumentException("the commands need a state of " + type);
     }
     stored = new StoredState<>(service.state, empty, service.settings.sharing, type);
-    state = stored.start(type.getName());
+    Set<String> problems = new LinkedHashSet<>(faults);
+    // A type that cannot be stored also fails the empty state, with the same repair.
+    S copy = stored.start(problem -> {
+      if (faults.stream().noneMatch(problem::contains)) {
+        problems.add(problem);
+      }
+    });
+    if (copy != null && !setUp(copy)) {
+      problems.add(SETUP_WRITES);
+    }
+    if (copy == null || !problems.isEmpty()) {
+      throw new IllegalArgumentException(ServiceFormat.list(ServiceFormat.CANNOT_STORE, problems));
+    }
+    state = copy;
     digest = new PacedDigest<>(service.state);
     check = new MistakeCheck<>(service.state, service.settings.version);
     journal = new UndoJournal<>(service);
     undo = new Undo<>(service, journal, stored);
-    setUp();
   }
 
-  private void setUp() {
-    if (service.settings.hasSetup) {
-      check.setUp(state, service.settings.setup);
+  /** Runs the setup, and returns whether it has left the stored fields as they were. */
+  private boolean setUp(S fresh) {
+    if (!service.settings.hasSetup) {
+      return true;
     }
+    long before = service.state.digest(fresh);
+    service.settings.setup.accept(fresh);
+    return service.state.digest(fresh) == before;
   }
 
   /** Returns the service of this replica. */
@@ -110,7 +134,9 @@ public final class TypedStateMachine<S> extends PacedDigests
     digest.onRestored();
     journal.clear();
     state = restored;
-    setUp();
+    if (!setUp(state)) {
+      throw new IllegalStateException(SETUP_WRITES);
+    }
   }
 
   @Override
@@ -166,8 +192,8 @@ public final class TypedStateMachine<S> extends PacedDigests
     return reply(query, /* isWatch= */ true);
   }
 
-  private Optional<Bytes> reply(TypedQuery<S, ?> asked, boolean isWatch) {
-    TypedQuery<S, ?> query = check.asSent(asked, service);
+  private Optional<Bytes> reply(TypedQuery<S, ?> query, boolean isWatch) {
+    check.onQuery(query);
     long before = check.before(state);
     try {
       Object result = query.answer(state);

@@ -32,12 +32,15 @@ public final class TypedTests {
    * Starts a {@link TestCluster} of a service, with its idempotency keys.
    *
    * @param seed decides everything random, such as latencies and election timeouts
-   * @throws AssertionError if the service declares types that JSON cannot store. The message names
-   *     all of them.
+   * @throws AssertionError if a server would refuse to start the service
    */
   public static <S> TestCluster<TypedCommand<S, ?>, Bytes, TypedStateMachine<S>> start(
       int size, long seed, TypedService<S> service) {
-    require(ServiceFormat.CANNOT_STORE, ServiceFormat.problemsWithEmptyState(service));
+    try {
+      var unused = service.newStateMachine();
+    } catch (IllegalArgumentException e) {
+      throw new AssertionError(e.getMessage(), e);
+    }
     var cluster = TestCluster.start(size, seed, service::newStateMachine, service.commandCodec());
     return service.settings.keepKeys == null
         ? cluster

@@ -76,7 +76,7 @@ class DeepStateTest {
   void aThousandLevelsAreCheckedAndRestoredAndMoreKeepTheLog(@TempDir Path data) throws Exception {
     // The page and its creation are two further levels.
     assertThat(edit(data, 998)).contains("998 edits: taken");
-    assertThat(edit(data, 1)).containsPattern("999 edits: .*nesting depth");
+    assertThat(edit(data, 1)).containsPattern("999 edits: .*more than 1000 levels");
     assertThat(edit(data, 0)).contains("999 edits");
   }
 

@@ -182,8 +182,7 @@ class EarlierVersionsTest {
             new Copied(List.of("a")), "its constructor throws java.lang.NullPointerException"),
         Arguments.of(
             new Tagged(List.of("a")),
-            "(Tagged[tags=null]) throws a java.lang.NullPointerException"),
-        Arguments.of(new Limit(null, true), "state.left: @Since stores null, 0 and empty alike"));
+            "(Tagged[tags=null]) throws a java.lang.NullPointerException"));
   }
 
   @Tag("slow")
@@ -209,6 +208,7 @@ class EarlierVersionsTest {
     check(
         Bank::new,
         new Count(true),
+        new Limit(null, true),
         new Delete(null, "a"),
         new Open("ann", List.of("ann")),
         new Pay("ann", Kind.CASH, null),
@@ -220,18 +220,15 @@ class EarlierVersionsTest {
   void aRemoteQueryKeepsItsBoxedValues() {
     var codec = service(Bank::new).remoteQuery.question();
     Bytes bytes = codec.encode(new Active(false, 0, 0));
-    assertThat(bytes.toUtf8()).isEqualTo("{\"@type\":\"Active\",\"is\":false,\"least\":0}");
+    assertThat(bytes.toUtf8()).isEqualTo("v2:{\"@type\":\"Active\",\"is\":false,\"least\":0}");
     assertThat(codec.decode(bytes)).isEqualTo(new Active(false, 0, 0));
     assertThat(codec.encode(new Active(null, null, 0)).toUtf8())
         .isEqualTo("{\"@type\":\"Active\"}");
   }
 
   @Test
-  void aCommandKeepsItsBytesAndWarnsOnceOfALostBox() {
-    var codec = service(Bank::new).commandCodec();
-    Runnable send = () ->
-        assertThat(codec.encode(new Limit(0, false)).toUtf8()).isEqualTo("{\"@type\":\"Limit\"}");
-    assertThat(Log.of(send)).contains("Limit.left has @Since").doesNotContain("isHard");
-    assertThat(Log.of(send)).isEmpty();
+  void aCommandKeepsABoxedValueUnlessItsConstructorRestoresIt() {
+    assertThat(service(Bank::new).commandCodec().encode(new Limit(0, false)).toUtf8())
+        .isEqualTo("v2:{\"@type\":\"Limit\",\"left\":0}");
   }
 }

@@ -9,7 +9,6 @@ import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIdentityInfo;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.annotation.JsonValue;
@@ -175,20 +174,6 @@ class JsonLossTest {
     }
   }
 
-  static final class SavedAsValue extends Saved {
-    @JsonValue
-    int size() {
-      return content.size();
-    }
-  }
-
-  static final class SavedByGetter extends Saved {
-    @JsonProperty
-    List<String> getContent() {
-      return content;
-    }
-  }
-
   static final class WithCache implements Serializable {
     transient int hash = 1;
   }
@@ -210,6 +195,7 @@ class JsonLossTest {
     Date date;
     Color color;
     Friend friend;
+    WithCache cached;
     Object anything;
     Map<String, Object> attributes;
     Box<BigDecimal> price;
@@ -270,7 +256,7 @@ class JsonLossTest {
   void refusesASubclassAtAnyDepth(Consumer<Command> change) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> CODEC.encode(command(change)))
-        .withMessageContaining("comes back as its superclass")
+        .withMessageStartingWith("JSON would change Command.")
         .withMessageNotContaining("secret");
   }
 
@@ -279,22 +265,13 @@ class JsonLossTest {
     Codec<Payment> codec = JsonCodec.of(Payment.class);
     assertThatIllegalArgumentException()
         .isThrownBy(() -> codec.encode(refund("broken")))
-        .withMessageContainingAll("JSON would change Payment: ", "$Refund comes back");
+        .withMessageContainingAll("JSON would change Refund: ", "$Refund comes back");
     Chained cycle = new Chained();
     cycle.others.addAll(List.of(cycle, cycle));
     assertThatIllegalArgumentException().isThrownBy(() -> codec.encode(cycle));
     assertThat(codec.decode(Bytes.utf8("{\"cents\":5}")).cents).isEqualTo(5);
     assertThat(CODEC.decode(Bytes.utf8("{\"payment\":{\"reason\":null}}")).payment)
         .isNotNull();
-  }
-
-  @Test
-  void aSubclassThatWasHarmlessOnceIsStillChecked() {
-    Codec<Command> codec = JsonCodec.of(Command.class);
-    assertThat(codec.encode(command(c -> c.boxedRefund = new Box<>(new UsualRefund()))))
-        .isNotNull();
-    assertThatIllegalArgumentException()
-        .isThrownBy(() -> codec.encode(command(c -> c.box = new Box<>(new UsualRefund()))));
   }
 
   static Stream<Consumer<Command>> accepted() {
@@ -313,15 +290,11 @@ class JsonLossTest {
         c -> c.tags = new Tags(),
         c -> c.date = new Timestamp(1),
         c -> c.color = Color.GREEN,
-        c -> c.anything = refund("arrives as a map"),
         c -> {
           c.friend = new Friend();
           c.friend.other = c.friend;
         },
-        c -> c.anything = HashMultiset.create(List.of("a")),
-        c -> c.anything = new WithCache(),
-        c -> c.anything = new SavedAsValue(),
-        c -> c.anything = new SavedByGetter(),
+        c -> c.cached = new WithCache(),
         c -> c.price = new Box<>(new BigDecimal("0.10")),
         c -> c.path = Path.of("a").toAbsolutePath());
   }
@@ -329,8 +302,8 @@ class JsonLossTest {
   @ParameterizedTest
   @MethodSource("accepted")
   void acceptsWhatLosesNoData(Consumer<Command> change) {
-    assertThat(Log.warningsOf(JsonCodec.class, () -> CODEC.decode(CODEC.encode(command(change)))))
-        .isEmpty();
+    Bytes json = CODEC.encode(command(change));
+    assertThat(CODEC.encode(CODEC.decode(json))).isEqualTo(json);
   }
 
   static Stream<Object> hiddenContents() {
@@ -373,25 +346,18 @@ class JsonLossTest {
     return Stream.of(
         c -> c.attributes = Map.of("secret", List.of(new BigDecimal("0.12345678901234567890"))),
         c -> c.refund = new UsualRefund(),
+        c -> c.anything = refund("would arrive as a map"),
+        c -> c.anything = HashMultiset.create(List.of("a")),
         c -> c.path = Path.of("secret"),
         c -> c.file = new File("secret"));
   }
 
   @ParameterizedTest
   @MethodSource("changedValues")
-  void warnsOnceOfAValueThatArrivesChangedUnlessTheCodecIsStrict(Consumer<Command> change) {
-    Codec<Command> codec = JsonCodec.of(Command.class);
-    Runnable encode = () -> codec.encode(command(change));
-    assertThat(Log.warningsOf(JsonCodec.class, encode))
-        .singleElement()
-        .asString()
-        .startsWith("JSON changes Command.")
-        .doesNotContain("secret");
-    assertThat(Log.warningsOf(JsonCodec.class, encode)).isEmpty();
-
-    Codec<Command> strict = JsonCodec.strict(Command.class);
-    assertThatIllegalArgumentException().isThrownBy(() -> strict.encode(command(change)));
-    assertThat(strict.decode(codec.encode(command(change)))).isNotNull();
-    assertThat(strict.encode(new Command())).isEqualTo(codec.encode(new Command()));
+  void refusesAValueThatWouldArriveChanged(Consumer<Command> change) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> CODEC.encode(command(change)))
+        .withMessageStartingWith("JSON would change Command.")
+        .withMessageNotContaining("secret");
   }
 }

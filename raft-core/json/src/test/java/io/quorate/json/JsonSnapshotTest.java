@@ -2,6 +2,7 @@
 package io.quorate.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
@@ -269,7 +270,6 @@ class JsonSnapshotTest {
         refused("optional", "null comes", s -> s.optional = null),
         refused("nested[*]", "other elements", s -> s.nested = List.of(Optional.empty())),
         refused("account", "Savings comes", s -> s.account = new Savings()),
-        refused("omitted.tags", "@OmitIfUnused", s -> s.omitted = new Omitted(List.of())),
         refused("accounts[*]", "also occurs in State.account,", s -> {
           s.account = shared;
           s.accounts = List.of(shared);
@@ -323,6 +323,7 @@ class JsonSnapshotTest {
         s -> s.tagged = List.of(immutable, immutable),
         s -> s.entries = List.of(Map.entry("a", 1L)),
         s -> s.normal = new Normal(List.of()),
+        s -> s.omitted = new Omitted(List.of()),
         s -> s.cache = new Object(),
         s -> s.fees = new BigDecimal("0.00"),
         s -> IntStream.range(0, 300).forEach(i -> s.anything = Arrays.asList(i, s.anything)),
@@ -362,19 +363,14 @@ class JsonSnapshotTest {
     }
   }
 
-  /** Preview 3 starts with the copy, so the log of such an application must replay as it did. */
   @Test
-  void anEmptyStateThatLosesSomethingStartsAsItsCopy() throws IOException {
+  void anEmptyStateThatLosesSomethingDoesNotStart() {
     State empty = new State();
     empty.map = lru("a", "b");
-    Holder holder = new Holder(empty);
-    holder.state().map.put("a", 2L);
-    assertThat(holder.state().map.keySet()).containsExactly("a", "b");
-    assertThat(holder.save()).isNotEmpty();
-
-    State blocking = new State();
-    blocking.queue = new PriorityBlockingQueue<>();
-    assertThat(new Holder(blocking).save()).isNotEmpty();
+    empty.queue = new PriorityBlockingQueue<>();
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> new Holder(empty))
+        .withMessageContainingAll("state.map: it loses its access order", "state.queue: a ");
   }
 
   @Test
@@ -383,7 +379,7 @@ class JsonSnapshotTest {
     List<Object> cycle = new ArrayList<>();
     cycle.add(List.of(cycle));
     holder.state().anything = cycle;
-    assertThatThrownBy(holder::save).hasMessageContaining("State[\"anything\"]");
+    assertThatThrownBy(holder::save).hasMessageContainingAll("state.anything[*]", "cycle");
     assertThatThrownBy(holder::digest).hasMessageContaining("cycle");
   }
 }

@@ -265,7 +265,8 @@ class JsonTest {
     change.accept(holder.state());
     assertThatThrownBy(() -> holder.snapshot().writeTo(new ByteArrayOutputStream()))
         .hasMessageContaining("would change");
-    assertThatThrownBy(() -> new Holder(holder.state())).hasMessageContaining("would change");
+    assertThatThrownBy(() -> new Holder(holder.state()))
+        .hasMessageContainingAll("JSON cannot restore", "- state.");
   }
 
   @Test

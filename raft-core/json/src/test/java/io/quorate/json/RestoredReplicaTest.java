@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.LeadershipEndedException;
 import io.quorate.OverloadedException;
-import io.quorate.testing.TestCluster;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -165,9 +164,10 @@ class RestoredReplicaTest {
   }
 
   @Test
-  void aTransientIndexNeedsASetup() {
-    assertThatThrownBy(
-            () -> check(WITHOUT_SETUP, pool -> pool.query(new Indexed()).join()))
+  void theSetupMustRebuildATransientIndex() {
+    assertThatThrownBy(() -> check(
+            WITHOUT_SETUP.withSetup(pool -> {}),
+            pool -> pool.query(new Indexed()).join()))
         .hasMessageContainingAll(
             "Indexed[] with [\"/d1\"] instead of [\"/d1\",\"/d2\",\"/d3\"]", "withSetup");
   }
@@ -185,7 +185,7 @@ class RestoredReplicaTest {
   void aSetupMustNotChangeAFilledState() {
     var service = WITHOUT_SETUP.withSetup(pool -> pool.sorted.replaceAll((name, old) -> 1));
     assertThatThrownBy(() -> check(service, pool -> {}))
-        .hasMessageContaining("withSetup, which must not change a stored field");
+        .hasMessageContaining("the setup changes a stored field");
   }
 
   @Test
@@ -201,11 +201,23 @@ class RestoredReplicaTest {
   }
 
   @Test
-  void aQueryOfARemoteClientMustSurviveItsCodec() {
-    var cluster = TestCluster.start(
-        1, 1, SERVICE.withRemoteClients()::newStateMachine, SERVICE.commandCodec());
-    TypedTests.caller(cluster).query(new Matching(name -> true)).join();
-    assertThatThrownBy(cluster::close).hasMessageContaining("Matching cannot reach a server");
+  void aQueryOnAServerIsRefusedAsThatOfARemoteClient() {
+    var service = TypedService.of(Pool::new, Command.class, Plain.class).withSetup(pool -> {});
+    try (var cluster = TypedTests.start(1, 1, service.withRemoteClients())) {
+      Caller<Pool> pool = TypedTests.caller(cluster);
+      assertThat(pool.query(new ClassOf(new TreeSet<>(), 5)).join()).isEqualTo("LinkedHashSet");
+      assertThatThrownBy(() -> cluster.await(pool.query(new ClassOf(Set.of(), 5L))))
+          .hasMessageContaining("ClassOf.any: a java.lang.Long comes back");
+    }
+  }
+
+  sealed interface Plain extends TypedQuery<Pool, String> {}
+
+  record ClassOf(Set<String> set, Object any) implements Plain {
+    @Override
+    public String answer(Pool pool) {
+      return set.getClass().getSimpleName();
+    }
   }
 
   @Test

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.json;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class SinceTest {
@@ -128,12 +130,72 @@ class SinceTest {
     assertNeeds(5, "Reset", new Reset());
   }
 
-  /** The servers get a string, in which a new one finds no mark. So an old one must apply it. */
+  /** The servers would get a string, in which a new one finds no mark. */
   @Test
-  void aMarkThatJsonDropsIsNoReasonForAnOldServerToRefuse() {
-    Bytes bytes = SERVICE.commandCodec().encode(new Tag(Speed.EXPRESS));
-    SERVICE.newStateMachine().apply(at(1, SERVICE.commandCodec().decode(bytes)));
-    assertThat(SERVICE.commands.codec(1).decode(bytes)).isEqualTo(new Tag("EXPRESS"));
+  void aMarkThatJsonWouldDropIsRefused() {
+    assertThatThrownBy(() -> SERVICE.commandCodec().encode(new Tag(Speed.EXPRESS)))
+        .hasMessageContaining("Tag.value");
+  }
+
+  sealed interface Updates extends TypedCommand<Shop, Update> {}
+
+  record Update(
+      @Since(2) int count,
+      @Since(2) Integer limit,
+      @Since(3) Boolean isOpen,
+      @Since(2) List<String> admins,
+      @Since(4) List<String> tags,
+      @OmitIfUnused Integer tries)
+      implements Updates {
+    Update {
+      tags = tags == null ? List.of() : List.copyOf(tags);
+    }
+
+    @Override
+    public Update apply(Shop shop, CommandContext context) {
+      return this;
+    }
+  }
+
+  @Test
+  void anUnusedValueIsWrittenOnlyIfItWouldNotComeBack() {
+    var service = TypedService.of(Shop::new, Updates.class, Question.class);
+    var codec = service.commandCodec();
+    var unused = new Update(0, null, null, null, List.of(), 0);
+    var zero = new Update(0, 0, null, List.of(), List.of(), null);
+    var closed = new Update(0, null, false, null, List.of(), null);
+
+    assertThat(Stream.of(unused, zero, closed).map(each -> codec.encode(each).toUtf8()))
+        .map(json -> json.replace('"', '\''))
+        .containsExactly(
+            "{'@type':'Update'}",
+            "v2:{'@type':'Update','limit':0,'admins':[]}",
+            "v3:{'@type':'Update','isOpen':false}");
+    assertThat(codec.decode(codec.encode(zero))).isEqualTo(zero);
+
+    // A logged command keeps the verdict that every release gives it.
+    assertThat(service.resultOf(zero, service.newStateMachine().apply(at(1, zero))))
+        .isEqualTo(zero);
+    service.commands.requireWritable(unused, 1);
+    assertThatThrownBy(() -> service.commands.requireWritable(closed, 2))
+        .hasMessageContaining("Update.isOpen needs version 3");
+  }
+
+  static final class Quotas {
+    @Since(2)
+    Integer left;
+
+    @Since(2)
+    List<String> bans = new ArrayList<>();
+  }
+
+  @Test
+  void aSnapshotKeepsABoxedZeroAndANullThatHasReplacedAnInitializer() throws IOException {
+    var machine = new Machine<Quotas>(new Quotas()) {};
+    assertThat(machine.save()).asString(UTF_8).isEqualTo("{}");
+    machine.state().left = 0;
+    machine.state().bans = null;
+    assertThat(machine.save()).asString(UTF_8).isEqualTo("{\"left\":0,\"bans\":null}");
   }
 
   sealed interface Dated extends TypedCommand<Shop, Long> {}

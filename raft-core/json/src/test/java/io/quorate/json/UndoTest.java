@@ -104,16 +104,6 @@ class UndoTest {
     assertUndone(new Steps("bob", SCORE, THROW));
   }
 
-  @Test
-  void aHarmlessFailureKeepsTransientFieldsWithoutASetup() {
-    var plain = new BareReplica<>(Club.WITHOUT_SETUP);
-    for (int i = 0; i < 2000; i++) {
-      plain.after(1).apply(new Steps("m" + i % 40, i == 0 ? SCORE : Club.Step.HASH));
-    }
-    assertThat(plain.after(1).apply(new Steps("bob", THROW))).isEmpty();
-    assertThat(plain.ask(new Names())).isEqualTo("[\"m0\"]");
-  }
-
   static final class Tally {
     static final AtomicInteger CALLS = new AtomicInteger();
     static final AtomicReference<Consumer<Tally>> CODE = new AtomicReference<>();
@@ -197,13 +187,6 @@ class UndoTest {
     assertThatThrownBy(cluster::checkStateMachine)
         .hasMessageContaining("changes the state before it throws");
     assertThatThrownBy(cluster::close).hasMessageContaining("changes the state before it throws");
-  }
-
-  @Test
-  void aSetupMustNotChangeAStoredField() {
-    var service = Club.SERVICE.withSetup(state -> state.ballast += "x");
-    var cluster = TestCluster.start(1, 1, service::newStateMachine, service.commandCodec());
-    assertThatThrownBy(cluster::close).hasMessageContaining("the setup of Club changes a stored");
   }
 
   static final class Market {

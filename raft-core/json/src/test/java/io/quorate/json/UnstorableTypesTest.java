@@ -2,6 +2,7 @@
 package io.quorate.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
@@ -14,7 +15,6 @@ import com.fasterxml.jackson.annotation.ObjectIdGenerators;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.Entry;
 import io.quorate.json.format.CheckedSnapshots;
 import io.quorate.json.format.FormatWalk;
 import io.quorate.json.format.StoredJson;
@@ -36,11 +36,13 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Currency;
 import java.util.Date;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -49,16 +51,17 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
@@ -155,37 +158,32 @@ class UnstorableTypesTest {
   }
 
   @Test
-  void aServerOnlyWarnsOnceAndNotOfQueriesThatNobodyEncodes() {
-    var service = service();
-    Runnable start = () -> {
-      try {
-        service.newStateMachine();
-      } catch (IllegalArgumentException e) {
-        // Jackson refuses some of these types already for the empty state.
-      }
-    };
-    assertThat(Log.of(start)).contains("Disk has no constructor").doesNotContain("Runnable");
-    assertThat(Log.of(start)).doesNotContain("JSON cannot store these parts");
+  void aServerDoesNotStartButIgnoresQueriesThatNobodyEncodes() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(service()::newStateMachine)
+        .withMessageContainingAll("Disk has no constructor", "the result of Reserve")
+        .withMessageNotContaining("Runnable");
   }
 
   static class Shelf {
+    transient Set<String> names = new HashSet<>();
     TreeMap<String, Disk> disks = new TreeMap<>();
     Map<String, Long> byAge = new LinkedHashMap<>(4, 1, true);
     Map<String, Long> named = new HashMap<>();
     Map<String, String> recent = new LinkedHashMap<>(4, 1, true);
 
+    TreeMap<Long, String> bids = new TreeMap<>(Comparator.reverseOrder());
+    Queue<String> guests = new LinkedBlockingQueue<>(2);
+    Collection<String> tags = new HashSet<>();
+    Object total = 5L;
+
     sealed interface Change extends TypedCommand<Shelf, Long> {}
 
     sealed interface Look extends TypedQuery<Shelf, Long> {}
 
-    record Fill(boolean withDisk) implements Change {
+    record Touch() implements Change {
       @Override
       public Long apply(Shelf shelf, CommandContext context) {
-        if (withDisk) {
-          shelf.disks.put("a", new Disk("/", 1));
-        } else {
-          shelf.named.put(null, 1L);
-        }
         return 0L;
       }
     }
@@ -199,30 +197,40 @@ class UnstorableTypesTest {
 
     static final TypedService<Shelf> SERVICE =
         TypedService.of(Shelf::new, Change.class, Look.class);
-
-    static void snapshotAfter(Fill fill) throws Exception {
-      var machine = SERVICE.newStateMachine();
-      machine.apply(new Entry<>(1, 1, fill));
-      machine.snapshot().writeTo(OutputStream.nullOutputStream());
-    }
   }
 
   @Test
-  void theFactoryAlsoNamesWhatTheEmptyStateLoses() {
-    assertThatThrownBy(() -> TypedTests.start(3, 1, Shelf.SERVICE))
-        .hasMessageContainingAll(
+  void theSameMessageNamesWhatTheEmptyStateLosesAndWhatItReallyHad() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(Shelf.SERVICE::newStateMachine)
+        .withMessageContainingAll(
             "Disk has no constructor",
+            "state.names: a restore empties this transient field",
             "state.recent: it loses its access order",
-            "state.byAge: it loses");
+            "state.byAge: it loses",
+            "state.bids: it loses its comparator",
+            "its state had the java.util.TreeMap that JSON gives it there",
+            "state.guests: it loses its capacity",
+            "state.tags: a java.util.HashSet comes back as a java.util.ArrayList",
+            "state.total: a java.lang.Long comes back as a java.lang.Integer");
+    assertThatIllegalArgumentException()
+        .isThrownBy(Shelf.SERVICE.withSetup(shelf -> shelf.named.put("a", 1L))::newStateMachine)
+        .withMessageContainingAll("Disk has no constructor", "the setup changes a stored field")
+        .withMessageNotContaining("state.names");
   }
+
+  record Stored(Map<String, Disk> disks) {}
 
   @Test
   void aSnapshotThatFailsNamesTheRepair() {
-    assertThatThrownBy(() -> Shelf.snapshotAfter(new Shelf.Fill(true)))
+    var machine = new Machine<Stored>(new Stored(new HashMap<>())) {};
+    machine.state().disks.put("a", new Disk("/", 1));
+    assertThatThrownBy(machine::save)
         .hasMessageContaining("state.disks[*]: Disk has no constructor")
         .hasMessageNotContaining("transient");
-    assertThatThrownBy(() -> Shelf.snapshotAfter(new Shelf.Fill(false)))
-        .hasMessageContaining("A map has the key null");
+    machine.state().disks.put(null, null);
+    assertThatThrownBy(machine::save)
+        .hasMessageContaining("state.disks[*]: a map has the key null");
   }
 
   static class Rack {
@@ -287,7 +295,7 @@ class UnstorableTypesTest {
     Key key = new Key("a", 1);
     var value =
         new Repaired(new TreeMap<>(Map.of(key, new RepairedDisk("/", 1))), List.of(new Dot<>(key)));
-    var codec = JsonCodec.strict(Repaired.class);
+    var codec = JsonCodec.of(Repaired.class);
     assertThat(codec.decode(codec.encode(value))).usingRecursiveComparison().isEqualTo(value);
   }
 
@@ -377,30 +385,14 @@ class UnstorableTypesTest {
     assertThat(problemsOf(Twice.class)).singleElement().asString().contains("getAllNames");
   }
 
-  record Slots(List<BitSet> used, ReentrantLock lock) {}
+  record Slots(List<BitSet> used) {}
 
   @Test
   void aCodecRefusesOnlyContentThatItWouldLose() {
-    for (var codec : List.of(JsonCodec.of(Slots.class), JsonCodec.strict(Slots.class))) {
-      assertThatThrownBy(() ->
-              codec.encode(new Slots(List.of(BitSet.valueOf(new long[] {7})), null)))
-          .hasMessageContaining("Slots.used: a java.util.BitSet loses its content");
-      assertThat(codec
-              .decode(codec.encode(new Slots(List.of(), new ReentrantLock())))
-              .lock())
-          .isNotNull();
-    }
-  }
-
-  record Ranking(NavigableMap<String, Long> sorted, Map<String, Long> listed) {}
-
-  @Test
-  void aCodecWarnsOfALostComparator() {
-    var descending = new TreeMap<>(Map.of("a", 1L, "b", 2L)).descendingMap();
-    assertThat(Log.of(
-            () -> JsonCodec.strict(Ranking.class).encode(new Ranking(descending, descending))))
-        .contains("Ranking.sorted: a sorted collection loses its comparator")
-        .doesNotContain("Ranking.listed");
+    var codec = JsonCodec.of(Slots.class);
+    assertThatThrownBy(() -> codec.encode(new Slots(List.of(BitSet.valueOf(new long[] {7})))))
+        .hasMessageContaining("Slots.used[*]: it comes back with another value");
+    assertThat(codec.decode(codec.encode(new Slots(List.of()))).used()).isEmpty();
   }
 
   record Timed(Map<UUID, Instant> times) {}

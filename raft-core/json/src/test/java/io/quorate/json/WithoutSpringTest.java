@@ -17,7 +17,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -82,27 +81,6 @@ class WithoutSpringTest {
         .isEqualTo(new Share(null, "b"));
     assertThatThrownBy(() -> CODEC.decode(Bytes.utf8("{\"@type\":\"Share\",\"fee\":1}")))
         .hasMessageContaining("fee");
-  }
-
-  record Upload(Path file) {}
-
-  static class Price {
-    int cents = 5;
-  }
-
-  /** It has the name of a proxy, so the codec looks for Spring AOP. */
-  static final class Price$$Proxy extends Price {}
-
-  @Test
-  @DisplayName("only the strict codec refuses a relative path, and a proxy needs no Spring")
-  void losses() {
-    Upload upload = new Upload(Path.of("relative"));
-    assertThat(JsonCodec.of(Upload.class).encode(upload).toUtf8()).contains("relative");
-    assertThatIllegalArgumentException()
-        .isThrownBy(() -> JsonCodec.strict(Upload.class).encode(upload))
-        .withMessageContaining("a relative path comes back absolute");
-    assertThat(JsonCodec.strict(Price.class).encode(new Price$$Proxy()).toUtf8())
-        .isEqualTo("{\"cents\":5}");
   }
 
   @Test

@@ -14,12 +14,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state machine and the codec that the Spring Boot starter would choose for an application. It
- * needs only what the starter of preview 3 has.
+ * The state machine and the codec that the Spring Boot starter would choose for an application.
  *
  * <p>For the Spring Boot starter, the driver reads the annotations of the application's classes and
- * calls {@code JsonCodec} by reflection. A hook in the starter would be simpler, but the old
- * release may not have it.
+ * calls its codec by reflection. A hook in the starter would be simpler, but the old release may
+ * not have it.
  */
 final class SpringParts implements MachineFactory {
   static final String REMEDY = "Name a class or a static method with --state-machine or --codec, or"
@@ -34,7 +33,7 @@ final class SpringParts implements MachineFactory {
 
   SpringParts() throws IOException {
     try {
-      jsonCodec = Class.forName("io.quorate.spring.JsonCodec");
+      jsonCodec = defaultCodec();
       resolvable = Class.forName("org.springframework.core.ResolvableType");
     } catch (ClassNotFoundException e) {
       throw new IllegalArgumentException(
@@ -42,6 +41,14 @@ final class SpringParts implements MachineFactory {
               + " codec. " + REMEDY);
     }
     beans = new SpringBeans(ApplicationClasses.on(System.getProperty("java.class.path")));
+  }
+
+  private static Class<?> defaultCodec() throws ClassNotFoundException {
+    try {
+      return Class.forName("io.quorate.spring.DefaultCodec");
+    } catch (ClassNotFoundException e) {
+      return Class.forName("io.quorate.spring.JsonCodec"); // Its name in preview 9.
+    }
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.quorate.RaftNode;
 import io.quorate.ReadTimeoutException;
 import io.quorate.StateMachine;
 import io.quorate.StateMachine.Capture;
+import io.quorate.json.JsonStateMachine;
 import io.quorate.json.TypedStateMachine;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -25,9 +26,8 @@ final class DevelopmentCheck {
 
   /** Starts the check, if the state machine stores its state as JSON. */
   static void watch(RaftNode<?, ?> node, Object machine) {
-    if (machine instanceof JsonStateMachine
-        || machine instanceof io.quorate.json.JsonStateMachine
-        || machine instanceof TypedStateMachine) {
+    if (machine instanceof JsonStateMachine || machine instanceof TypedStateMachine) {
+
       StateMachine<?, ?> json = (StateMachine<?, ?>) machine;
       var unused = node.readWhen(() -> failureOf(json), Duration.ofHours(1))
           .whenComplete((found, failure) -> {

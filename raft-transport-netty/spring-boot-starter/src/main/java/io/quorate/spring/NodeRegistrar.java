@@ -175,7 +175,7 @@ final class NodeRegistrar implements BeanDefinitionRegistryPostProcessor {
                 "JSON cannot restore a command or a result of the type Object.",
                 "Give the state machine a sealed interface, or define a bean Codec<Object>.");
           }
-          return JsonCodec.of(type);
+          return DefaultCodec.of(type);
         });
   }
 }

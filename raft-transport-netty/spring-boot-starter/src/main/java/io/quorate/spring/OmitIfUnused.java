@@ -8,9 +8,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * The mark of a new field or record component, which {@link JsonCodec} omits while it is null, 0,
- * false or empty. It means the same as {@link io.quorate.json.OmitIfUnused}, and either annotation
- * works with either codec.
+ * The mark of a new field or record component, which the JSON omits while it is null, 0, false or
+ * empty. It means the same as {@link io.quorate.json.OmitIfUnused}.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -8,6 +8,7 @@ import io.quorate.Codec;
 import io.quorate.Entry;
 import io.quorate.RaftServer;
 import io.quorate.fixtures.Await;
+import io.quorate.json.JsonStateMachine;
 import io.quorate.model.Bytes;
 import io.quorate.transport.netty.RaftClient;
 import io.quorate.transport.netty.loopback.LoopbackPorts;

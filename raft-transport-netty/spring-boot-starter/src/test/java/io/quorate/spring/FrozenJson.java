@@ -13,9 +13,8 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.annotation.JsonValue;
-import io.quorate.Codec;
 import io.quorate.fixtures.Frozen;
-import io.quorate.spring.json.StoredJson;
+import io.quorate.json.format.StoredJson;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.InetAddress;
@@ -203,21 +202,11 @@ final class FrozenJson {
 
   private FrozenJson() {}
 
-  /** Returns a codec that writes the class names of the types that later JDKs have sealed. */
-  static <T> Codec<T> withTypedJdkClasses(Class<T> type) {
-    System.setProperty("io.quorate.json.typedJdkClasses", "true");
-    try {
-      return JsonCodec.of(type);
-    } finally {
-      System.clearProperty("io.quorate.json.typedJdkClasses");
-    }
-  }
-
   /** Returns a line with the digest of each sample, and one for the state of the shop. */
   static List<String> digests() {
-    List<String> lines = new ArrayList<>(List.of("shop " + FrozenShop.filled().digestOfState()));
+    List<String> lines = new ArrayList<>(List.of("shop " + FrozenShop.filled().hash()));
     samples().forEach((name, sample) -> {
-      StoredJson<Object> json = new StoredJson<>(ResolvableType.forClass(sample.type()));
+      StoredJson<Object> json = DefaultCodec.formatOf(ResolvableType.forClass(sample.type()));
       lines.add(name + " " + json.digest(requireNonNull(sample.value())));
     });
     return lines;

@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Codec;
 import io.quorate.fixtures.Frozen;
+import io.quorate.json.JsonCodec;
 import io.quorate.model.Bytes;
 import io.quorate.spring.FrozenJson.Put;
 import io.quorate.spring.FrozenJson.Sample;
-import io.quorate.spring.FrozenJson.Sealed;
 import io.quorate.spring.FrozenShop.Receipt;
 import io.quorate.spring.FrozenShop.State;
 import io.quorate.structures.Structures;
@@ -97,17 +97,6 @@ class FrozenJsonTest {
           assertThat(JsonCodec.of(sample.type()).decode(Bytes.utf8(json)))
               .isEqualTo(sample.value());
         });
-  }
-
-  @ParameterizedTest
-  @MethodSource("withClassNames")
-  @DisplayName("a system property keeps the bytes that preview 3 writes on JDK 25")
-  void typedJdkClasses(Path file) throws IOException {
-    Codec<Sealed> codec = FrozenJson.withTypedJdkClasses(Sealed.class);
-    String old = ofJdk25(file).get("sealed-in-jdk");
-    Sealed value = codec.decode(Bytes.utf8(old));
-    assertThat(codec.encode(value).toUtf8()).isEqualTo(old);
-    assertThat(codec.decode(JsonCodec.of(Sealed.class).encode(value))).isEqualTo(value);
   }
 
   @Test

@@ -5,6 +5,7 @@ import io.quorate.Entry;
 import io.quorate.RaftNode;
 import io.quorate.StateMachine.Capture;
 import io.quorate.fixtures.Frozen;
+import io.quorate.json.JsonStateMachine;
 import io.quorate.spring.FrozenJson.Command;
 import io.quorate.spring.FrozenJson.Mode;
 import io.quorate.spring.FrozenJson.Put;
@@ -120,5 +121,14 @@ final class FrozenShop extends JsonStateMachine<FrozenShop.State, Command, Froze
   @SuppressWarnings("unchecked")
   static RaftNode<Command, Receipt> node(ConfigurableApplicationContext application) {
     return application.getBean(RaftNode.class);
+  }
+
+  long hash() {
+    return digestOfState();
+  }
+
+  @Override
+  public State state() {
+    return super.state();
   }
 }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.quorate.StateMachine;
-import io.quorate.spring.json.StoredJson;
+import io.quorate.json.format.StoredJson;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -49,7 +49,7 @@ class JsonDigestTest {
   record Any(Object value) {}
 
   private static long digest(Class<?> type, Object state) {
-    return new StoredJson<>(ResolvableType.forClass(type)).digest(state);
+    return DefaultCodec.formatOf(ResolvableType.forClass(type)).digest(state);
   }
 
   @Test
@@ -61,7 +61,7 @@ class JsonDigestTest {
   /** Servers store digests, and compare them with those of other releases. */
   @Test
   void neverChanges() {
-    assertThat(FrozenShop.filled().digestOfState()).isEqualTo(4926386438028029269L);
+    assertThat(FrozenShop.filled().hash()).isEqualTo(4926386438028029269L);
     List<Long> digests = Stream.of(
             "annotations",
             "class",
@@ -113,7 +113,7 @@ class JsonDigestTest {
 
   @Test
   void tellsSimilarStatesApart() {
-    StoredJson<Any> json = new StoredJson<>(ResolvableType.forClass(Any.class));
+    StoredJson<Any> json = DefaultCodec.formatOf(ResolvableType.forClass(Any.class));
     assertThat(Stream.of(
                 "Aa",
                 "BB",

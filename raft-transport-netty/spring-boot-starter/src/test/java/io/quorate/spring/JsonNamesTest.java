@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.EnumNaming;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.quorate.Codec;
+import io.quorate.json.JsonCodec;
 import io.quorate.model.Bytes;
 import java.net.URL;
 import java.net.URLClassLoader;

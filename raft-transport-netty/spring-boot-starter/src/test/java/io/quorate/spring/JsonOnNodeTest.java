@@ -10,6 +10,8 @@ import io.quorate.CommandFailedException;
 import io.quorate.Entry;
 import io.quorate.OutcomeUnknownException;
 import io.quorate.RaftNode;
+import io.quorate.json.JsonCodec;
+import io.quorate.json.JsonStateMachine;
 import io.quorate.model.NodeId;
 import io.quorate.spring.JsonWithSpringTest.Payment;
 import io.quorate.spring.JsonWithSpringTest.Refund;
@@ -39,7 +41,7 @@ class JsonOnNodeTest {
   Path data;
 
   static final class State {
-    final HashMultimap<String, Long> payments = HashMultimap.create();
+    HashMultimap<String, Long> payments;
   }
 
   /** Has a state and results that JSON refuses. */
@@ -50,6 +52,9 @@ class JsonOnNodeTest {
 
     @Override
     public Payment apply(Entry<Payment> entry) {
+      if (state().payments == null) {
+        state().payments = HashMultimap.create();
+      }
       state().payments.put("ann", entry.index());
       return new Refund();
     }
@@ -85,7 +90,7 @@ class JsonOnNodeTest {
       assertThat(node.propose(new Payment(), TIMEOUT).join().result()).isInstanceOf(Refund.class);
       assertThatThrownBy(node.propose(new Refund())::join)
           .hasCauseInstanceOf(CommandFailedException.class)
-          .hasMessageContaining("superclass");
+          .hasMessageContaining("Refund comes back as");
       assertThat(node.read(ledger::size).join()).isEqualTo(1);
 
       assertHandled(client.propose(new Payment(), TIMEOUT));

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.google.common.collect.HashMultimap;
+import io.quorate.json.JsonCodec;
+import io.quorate.json.JsonStateMachine;
 import io.quorate.model.Bytes;
 import io.quorate.spring.StoredTypes.Color;
 import io.quorate.spring.StoredTypes.Machine;
-import io.quorate.spring.json.StoredJson;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.ObjectOutputStream;
 import java.io.Serializable;
@@ -33,7 +33,6 @@ import kotlin.collections.ArrayDeque;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.springframework.core.ResolvableType;
 
 /** The states and commands that a release has stored rightly are still stored. */
 @SuppressWarnings("serial")
@@ -41,20 +40,6 @@ class JsonPromiseTest {
   record Order(String id, List<String> items) {}
 
   record Orders(Map<String, Order> byId, Map<String, Order> lastOfCustomer) {}
-
-  @Test
-  @SuppressWarnings("deprecation")
-  void theInternalChecksOfPreview4StillWork() throws IOException {
-    var json = new StoredJson<Order>(ResolvableType.forClass(Order.class));
-    var out = new ByteArrayOutputStream();
-    json.capture(new Order("1", List.of("a"))).writeTo(out);
-
-    assertThat(out.toString(StandardCharsets.UTF_8)).isEqualTo("{\"id\":\"1\",\"items\":[\"a\"]}");
-    assertThat(json.checkEmpty(new Order("1", List.of()))).isNull();
-    var orders = new StoredJson<Orders>(ResolvableType.forClass(Orders.class));
-    Map<String, Order> both = new HashMap<>();
-    assertThat(orders.checkEmpty(new Orders(both, both))).contains("state.lastOfCustomer");
-  }
 
   @Test
   void aRecordInTwoIndexesGetsItsSnapshot() throws IOException {
@@ -228,10 +213,10 @@ class JsonPromiseTest {
 
   @ParameterizedTest
   @MethodSource("emptyStates")
-  void aStateStartsAsItsCopyAndFailsOnlyASnapshotThatWouldBeWrong(Consumer<State> change) {
+  void aStateThatARestoreWouldChangeFailsTheStartAndTheSnapshot(Consumer<State> change) {
     State empty = new State();
     change.accept(empty);
-    assertThat(Warnings.during(JsonStateMachine.class, () -> new Holder(empty))).hasSize(1);
+    assertThatThrownBy(() -> new Holder(empty)).hasMessageStartingWith("JSON cannot restore");
 
     Holder holder = new Holder(new State());
     change.accept(holder.state());
@@ -249,36 +234,10 @@ class JsonPromiseTest {
 
   record Sorted(TreeMap<String, Long> units) {}
 
-  record Late(List<Order> orders, Set<String> names) {}
-
   @Test
-  void aStateThatOnlyPreview4StartsWithStarts() {
+  void theNaturalOrderIsNoComparator() {
     var natural = new Sorted(new TreeMap<>(Comparator.<String>naturalOrder()));
     assertThat(new Machine<Sorted>(natural) {}.state().units).isEmpty();
-    Order order = new Order("1", new ArrayList<>());
-    var late = new Late(List.of(order, order), new TreeSet<>());
-    assertThat(new Machine<Late>(late) {}.state().orders).hasSize(2);
-  }
-
-  static class Limit {
-    int units;
-  }
-
-  static final class UsualLimit extends Limit implements Serializable {
-    private static final long serialVersionUID = 1;
-
-    UsualLimit() {
-      units = 7;
-    }
-  }
-
-  record SetLimit(Limit limit) {}
-
-  @Test
-  void aSubclassThatOnlySetsValuesIsEncoded() {
-    var codec = JsonCodec.of(SetLimit.class);
-    assertThat(codec.decode(codec.encode(new SetLimit(new UsualLimit()))).limit.units)
-        .isEqualTo(7);
   }
 
   static final class Article implements Serializable {

@@ -8,6 +8,8 @@ import io.quorate.Codec;
 import io.quorate.Entry;
 import io.quorate.RaftNode;
 import io.quorate.fixtures.Await;
+import io.quorate.json.JsonCodec;
+import io.quorate.json.JsonStateMachine;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -40,13 +42,23 @@ class JsonWithSpringTest {
   }
 
   @Test
-  void acceptsAProxyOnlyWithoutData() {
-    Codec<Payment> codec = JsonCodec.of(Payment.class);
+  void refusesAProxyBecauseItsDataIsInItsTarget() {
     Payment target = new Payment();
-    assertThat(codec.encode(proxyOf(target))).isEqualTo(codec.encode(target));
-    assertThatThrownBy(() -> codec.encode(proxyOf(new Refund()))).hasMessageContaining("Refund");
     target.cents = 5;
-    assertThatThrownBy(() -> codec.encode(proxyOf(target))).hasMessageContaining("its target");
+    assertThatThrownBy(() -> JsonCodec.of(Payment.class).encode(proxyOf(target)))
+        .hasMessageStartingWith("JSON would change");
+  }
+
+  record Both(
+      int id,
+      @OmitIfUnused int a,
+      @io.quorate.json.OmitIfUnused int b) {}
+
+  @Test
+  void eitherAnnotationOmitsAField() {
+    Codec<Both> codec = JsonCodec.of(Both.class);
+    assertThat(codec.encode(new Both(0, 0, 0)).toUtf8()).isEqualTo("{\"id\":0}");
+    assertThat(codec.encode(new Both(0, 1, 2)).toUtf8()).isEqualTo("{\"id\":0,\"a\":1,\"b\":2}");
   }
 
   sealed interface Command {}
@@ -56,7 +68,7 @@ class JsonWithSpringTest {
   @Test
   void followsTypeArguments() {
     Codec<List<Command>> codec =
-        JsonCodec.of(ResolvableType.forClassWithGenerics(List.class, Command.class));
+        DefaultCodec.of(ResolvableType.forClassWithGenerics(List.class, Command.class));
     assertThat(codec.decode(codec.encode(List.of(new Clear())))).containsExactly(new Clear());
   }
 

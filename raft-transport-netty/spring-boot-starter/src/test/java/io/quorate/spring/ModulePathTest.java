@@ -74,9 +74,9 @@ class ModulePathTest {
   private Path directory;
 
   @Test
-  void withTheStartersJson() throws Exception {
-    assertStarts(LIBRARIES + "|" + JACKSON, "requires com.fasterxml.jackson.databind;", """
-        static class Sum extends io.quorate.spring.JsonStateMachine<State, Long, Long> {
+  void withJson() throws Exception {
+    assertStarts(LIBRARIES + "|" + JACKSON, "requires io.quorate.json;", """
+        static class Sum extends io.quorate.json.JsonStateMachine<State, Long, Long> {
           Sum() { super(new State(new long[1])); }
           public Long apply(Entry<Long> entry) { return state().sum[0] += entry.command(); }
         }
@@ -126,7 +126,7 @@ class ModulePathTest {
   /** Only a jar can be an automatic module. This one takes the module's name from its own. */
   private Path starterJar() {
     Path jar = directory.resolve("io.quorate.spring.jar");
-    runTool("jar", "cf", jar, "-C", ClassLocation.of(JsonCodec.class), ".");
+    runTool("jar", "cf", jar, "-C", ClassLocation.of(DefaultCodec.class), ".");
     return jar;
   }
 

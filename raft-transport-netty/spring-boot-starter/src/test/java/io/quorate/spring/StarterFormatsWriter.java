@@ -4,6 +4,7 @@ package io.quorate.spring;
 import static io.quorate.spring.FrozenShop.COMMANDS;
 
 import io.quorate.fixtures.Await;
+import io.quorate.json.JsonCodec;
 import io.quorate.spring.FrozenJson.Sample;
 import io.quorate.structures.Structures;
 import java.io.IOException;
@@ -30,27 +31,20 @@ class StarterFormatsWriter {
   void json() throws IOException {
     List<String> usual = new ArrayList<>();
     List<String> extremes = new ArrayList<>();
-    List<String> typed = new ArrayList<>();
+
     FrozenJson.samples().forEach((name, sample) -> {
       boolean isExtreme = List.of("extremes", "sealed-in-jdk").contains(name);
       (isExtreme ? extremes : usual).add(name + " " + encode(sample));
-      if (List.of("sealed-in-jdk", "times").contains(name)) {
-        typed.add(name + " " + encodeTyped(sample));
-      }
     });
     Files.write(FrozenJson.FILE.draft(), usual);
     Files.write(FrozenJson.EXTREMES.draft(), extremes);
-    Files.write(FrozenJson.OF_JDK_25.draft(), typed);
+
     Files.write(FrozenJson.DIGESTS.draft(), FrozenJson.digests());
     Files.writeString(FrozenShop.SNAPSHOT.draft(), FrozenShop.filled().json());
   }
 
   private static <T> String encode(Sample<T> sample) {
     return JsonCodec.of(sample.type()).encode(sample.value()).toUtf8();
-  }
-
-  private static <T> String encodeTyped(Sample<T> sample) {
-    return FrozenJson.withTypedJdkClasses(sample.type()).encode(sample.value()).toUtf8();
   }
 
   @Test

@@ -2,6 +2,7 @@
 package io.quorate.spring;
 
 import io.quorate.Entry;
+import io.quorate.json.JsonStateMachine;
 import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 

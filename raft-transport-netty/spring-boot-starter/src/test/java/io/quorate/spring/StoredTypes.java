@@ -3,6 +3,7 @@ package io.quorate.spring;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.quorate.Entry;
+import io.quorate.json.JsonStateMachine;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -172,6 +173,11 @@ final class StoredTypes {
     @Override
     public Long apply(Entry<Long> entry) {
       return 0L;
+    }
+
+    @Override
+    public S state() {
+      return super.state();
     }
 
     @Override

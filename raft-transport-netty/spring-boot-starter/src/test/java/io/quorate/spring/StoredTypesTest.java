@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.Codec;
+import io.quorate.json.JsonCodec;
+import io.quorate.json.format.StoredJson;
 import io.quorate.model.Bytes;
 import io.quorate.spring.StoredTypes.Machine;
-import io.quorate.spring.json.StoredJson;
 import java.lang.reflect.Field;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -75,7 +76,7 @@ class StoredTypesTest {
   private static final Bytes OLD_BYTES = OLD.codec().encode(OLD_VALUE);
 
   private static <T> StoredJson<T> json(Class<?> type, ResolvableType... arguments) {
-    return new StoredJson<>(ResolvableType.forClassWithGenerics(type, arguments));
+    return DefaultCodec.formatOf(ResolvableType.forClassWithGenerics(type, arguments));
   }
 
   @Test

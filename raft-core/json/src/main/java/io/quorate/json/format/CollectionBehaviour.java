@@ -10,6 +10,7 @@ import java.util.EnumSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.PriorityQueue;
@@ -86,6 +87,20 @@ record CollectionBehaviour(
     }
   };
 
+  private static final ClassValue<Boolean> HASH_TABLES = new ClassValue<>() {
+    @Override
+    protected Boolean computeValue(Class<?> type) {
+      String base = Reflection.hierarchy(type)
+          .filter(JdkValues::isOfJdk)
+          .findFirst()
+          .orElseThrow()
+          .getName();
+      return base.matches("java\\.util\\.(concurrent\\.)?"
+          + "((Concurrent|Identity|Weak)?HashMap|Hashtable|HashSet|Properties)(\\$(Key|Entry)Set(View)?)?"
+          + "|java\\.util\\.ImmutableCollections\\$(Set|Map).*");
+    }
+  };
+
   static CollectionBehaviour of(Object value) {
     if (CollectionUnwrapper.isSetFromMap(value.getClass())) {
       Object map = CollectionUnwrapper.unwrap(value).collection();
@@ -101,11 +116,33 @@ record CollectionBehaviour(
         capacityOf(value));
   }
 
-  /** An anonymous class without fields and methods only fills the collection that it extends. */
-  private static Class<?> withoutInitializer(Class<?> type) {
+  /**
+   * Returns what counts of a collection that is sent: its comparator, and whether it has an order.
+   * Its receiver gets a copy, so the rest does not matter.
+   */
+  static CollectionBehaviour inTransit(Object value) {
+    Object inner = CollectionUnwrapper.innermost(value);
+    return new CollectionBehaviour(
+        value.getClass(),
+        isHashTable(inner) ? Order.ANY : Order.SEQUENCE,
+        hasComparator(inner) ? comparatorOf(inner) : null,
+        0);
+  }
+
+  /** Returns whether the order of a set or a map is an accident of its hash codes. */
+  static boolean isHashTable(Object value) {
+    Object inner = CollectionUnwrapper.innermost(value);
+    return HASH_TABLES.get(inner.getClass());
+  }
+
+  /**
+   * An anonymous class without fields and methods only fills the object of the class that it
+   * extends.
+   */
+  static Class<?> withoutInitializer(Class<?> type) {
     boolean isInitializer = !JdkValues.isOfJdk(type)
         && type.isAnonymousClass()
-        && Layout.storedFields(type).isEmpty()
+        && Layout.storedFields(type).stream().noneMatch(field -> field.getDeclaringClass() == type)
         && Stream.of(type.getDeclaredMethods()).allMatch(Method::isSynthetic);
     return isInitializer ? type.getSuperclass() : type;
   }
@@ -172,7 +209,7 @@ record CollectionBehaviour(
     return !Objects.equals(first, clone.keySet().iterator().next());
   }
 
-  static boolean hasComparator(Object value) {
+  private static boolean hasComparator(Object value) {
     Comparator<?> comparator = comparatorOf(value);
     return comparator != null && !Comparator.naturalOrder().equals(comparator);
   }
@@ -224,6 +261,29 @@ record CollectionBehaviour(
         ? null
         : "a " + type.getName() + " comes back as a " + restored.type.getName()
             + ". Declare its exact class, or copy it into a plain collection of the declared type.";
+  }
+
+  /** Returns what the receiver's copy of a collection lacks and the remedy, or null. */
+  @Nullable
+  String lossInTransit(CollectionBehaviour copy, int size, DeclaredType declared) {
+    if (!isAlike(comparator, copy.comparator)) {
+      return "it loses its comparator. To keep the order, copy it into an ArrayList, a"
+          + " LinkedHashSet or a LinkedHashMap, and declare a List, a Set or a Map.";
+    } else if (order != Order.ANY && copy.order == Order.ANY && size > 1) {
+      return "it loses its order in a " + copy.type.getName() + ". Declare a Set or a Map.";
+    }
+    // A subclass of a class such as ArrayList has its fields beside the elements.
+    boolean hasMore = type != copy.type
+        && !Layout.storedFields(type).isEmpty()
+        && Reflection.hierarchy(type)
+            .anyMatch(each -> JdkValues.isOfJdk(each) && PLAIN.contains(each.getName()));
+    boolean isEqual = !declared.is(Object.class)
+        || List.class.isAssignableFrom(type)
+        || Map.class.isAssignableFrom(type);
+    return hasMore || !isEqual
+        ? "a " + type.getName() + " comes back as a " + copy.type.getName()
+            + ". Declare a List, a Set or a Map, and keep other data in fields beside it."
+        : null;
   }
 
   private boolean allows(CollectionBehaviour restored, DeclaredType declared) {

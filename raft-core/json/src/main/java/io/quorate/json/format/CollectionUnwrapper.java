@@ -47,6 +47,14 @@ final class CollectionUnwrapper extends ObjectOutputStream {
     return type.getName().startsWith("java.util.Collections$Unmodifiable");
   }
 
+  /** Returns the collection behind all wrappers, which may be the argument. */
+  @SuppressWarnings("ReferenceEquality")
+  static Object innermost(Object value) {
+    boolean wraps = isWrapper(value.getClass()) || isSetFromMap(value.getClass());
+    Object inner = wraps ? unwrap(value).collection() : value;
+    return inner != value && isSetFromMap(inner.getClass()) ? innermost(inner) : inner;
+  }
+
   static Content unwrap(Object wrapper) {
     try (CollectionUnwrapper out = new CollectionUnwrapper(wrapper)) {
       out.writeObject(wrapper);

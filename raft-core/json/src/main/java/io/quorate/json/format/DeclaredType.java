@@ -1,21 +1,57 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.json.format;
 
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
 import com.fasterxml.jackson.databind.type.TypeFactory;
+import java.io.IOException;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The declared type of a field or an element, with a layout for each class that occurs there. */
 final class DeclaredType {
+  /** The classes whose values all come back equal from their own declared type. */
+  private static final Set<Class<?>> SCALARS = Set.of(
+      Boolean.class,
+      Byte.class,
+      Character.class,
+      Short.class,
+      Integer.class,
+      Long.class,
+      Float.class,
+      Double.class,
+      String.class,
+      BigDecimal.class,
+      BigInteger.class,
+      UUID.class,
+      Duration.class,
+      Instant.class,
+      LocalDate.class,
+      LocalDateTime.class,
+      LocalTime.class,
+      byte[].class);
+
   private final ObjectMapper mapper;
-  private final Frontend frontend;
   private final JavaType type;
 
   /** The types that the same root has reached. */
@@ -23,20 +59,91 @@ final class DeclaredType {
 
   private final Map<Class<?>, Layout> layouts = new ConcurrentHashMap<>();
 
-  private DeclaredType(
-      ObjectMapper mapper, Frontend frontend, JavaType type, Map<JavaType, DeclaredType> all) {
+  /** The class of the values that need no check here, or null. */
+  private final @Nullable Class<?> scalar;
+
+  private final boolean isImmutable;
+
+  private volatile @Nullable Boolean keepsNull;
+
+  private DeclaredType(ObjectMapper mapper, JavaType type, Map<JavaType, DeclaredType> all) {
     this.mapper = mapper;
-    this.frontend = frontend;
     this.type = type;
     this.all = all;
+    Class<?> raw = type.isPrimitive()
+        ? MethodType.methodType(type.getRawClass()).wrap().returnType()
+        : type.getRawClass();
+    scalar = SCALARS.contains(raw) || isPlainEnum(raw) ? raw : null;
+    isImmutable = ValueClasses.isImmutable(type);
   }
 
-  static DeclaredType root(ObjectMapper mapper, Frontend frontend, JavaType type) {
-    return new DeclaredType(mapper, frontend, type, new ConcurrentHashMap<>());
+  private static boolean isPlainEnum(Class<?> type) {
+    return type.isEnum()
+        && Stream.<AnnotatedElement[]>of(
+                new Class<?>[] {type},
+                type.getDeclaredFields(),
+                type.getDeclaredMethods(),
+                type.getMethods())
+            .flatMap(Stream::of)
+            .flatMap(each -> Stream.of(each.getAnnotations()))
+            .noneMatch(StoredFields::applies)
+        && Stream.of(type.getInterfaces()).allMatch(JdkValues::isOfJdk);
   }
 
-  Frontend frontend() {
-    return frontend;
+  static DeclaredType root(ObjectMapper mapper, JavaType type) {
+    return new DeclaredType(mapper, type, new ConcurrentHashMap<>());
+  }
+
+  ObjectMapper mapper() {
+    return mapper;
+  }
+
+  JavaType javaType() {
+    return type;
+  }
+
+  boolean is(Class<?> raw) {
+    return type.hasRawClass(raw);
+  }
+
+  /** Returns whether a value is a string, a number or the like, and declared as such. */
+  boolean isScalar(Object value) {
+    return value.getClass() == scalar
+        || (value instanceof Enum<?> constant && constant.getDeclaringClass() == scalar);
+  }
+
+  /** Returns whether nothing can change in any value of this type. */
+  boolean isImmutable() {
+    return isImmutable;
+  }
+
+  /** Returns whether null comes back as null, and not as an empty {@code Optional} or the like. */
+  boolean keepsNull() {
+    Boolean known = keepsNull;
+    if (known == null) {
+      try {
+        known = mapper.readValue("null", type) == null;
+      } catch (IOException | RuntimeException e) {
+        known = false;
+      }
+      keepsNull = known;
+    }
+    return known;
+  }
+
+  /** Returns whether a restore creates this class, by the declaration or by a sealed type. */
+  boolean names(Class<?> actual) {
+    return !Reflection.hasAnnotation(actual, JsonTypeInfo.class)
+        && !Reflection.hasAnnotation(actual, JsonSubTypes.class)
+        && (actual.isAnnotationPresent(JsonTypeName.class)
+            || !Reflection.hasAnnotation(actual, JsonTypeName.class))
+        && permits(type.getRawClass(), actual);
+  }
+
+  private static boolean permits(Class<?> type, Class<?> actual) {
+    return type == actual
+        || (SealedTypes.isSealed(type)
+            && Stream.of(type.getPermittedSubclasses()).anyMatch(each -> permits(each, actual)));
   }
 
   Layout layoutOf(Object value) {
@@ -95,7 +202,7 @@ final class DeclaredType {
     }
   }
 
-  private DeclaredType of(JavaType other) {
-    return all.computeIfAbsent(other, any -> new DeclaredType(mapper, frontend, other, all));
+  DeclaredType of(JavaType other) {
+    return all.computeIfAbsent(other, any -> new DeclaredType(mapper, other, all));
   }
 }

@@ -57,12 +57,12 @@ final class DefaultValueFields extends DeserializationProblemHandler {
       Set.of(OmitIfUnused.class.getName(), Since.class.getName(), "io.quorate.spring.OmitIfUnused");
 
   /** Returns whether a field has either {@code OmitIfUnused}, or {@link Since}. */
-  static boolean isOmitted(Field field) {
+  static boolean isMarked(Field field) {
     return Stream.of(field.getDeclaredAnnotations()).anyMatch(DefaultValueFields::isMark);
   }
 
   /** Returns whether a member has the mark, which Jackson also gives to the accessor of a field. */
-  static boolean isOmitted(Annotated element) {
+  static boolean isMarked(Annotated element) {
     AnnotationMap all =
         element instanceof AnnotatedMember member ? member.getAllAnnotations() : null;
     return all != null
@@ -114,7 +114,7 @@ final class DefaultValueFields extends DeserializationProblemHandler {
     } else if (value.getClass().isArray()) {
       return Array.getLength(value) == 0;
     }
-    return EMPTY.stream().anyMatch(empty -> empty.equals(value));
+    return JdkValues.isOfJdk(value.getClass()) && EMPTY.stream().anyMatch(value::equals);
   }
 
   static SimpleModule module() {
@@ -153,7 +153,7 @@ final class DefaultValueFields extends DeserializationProblemHandler {
 
   /** Returns why the first value of a field does not fit its mark, or null. */
   static @Nullable String wrongInitializer(BeanDescription bean, AnnotatedMember field) {
-    if (!isOmitted(field)
+    if (!isMarked(field)
         || bean.findDefaultConstructor() == null
         || bean.isRecordType()
         || Modifier.isAbstract(bean.getBeanClass().getModifiers())) {
@@ -166,8 +166,9 @@ final class DefaultValueFields extends DeserializationProblemHandler {
         : field.getFullName() + " has " + mark + ", so it must start as null, 0, false or empty";
   }
 
-  /** Returns whether a type has a 0 or a false beside its null. */
-  static boolean isBox(Class<?> type) {
-    return type == Boolean.class || type == Character.class || Number.class.isAssignableFrom(type);
+  /** Returns whether a value is an empty {@code Optional}, or one of its primitive forms. */
+  static boolean isEmptyOptional(Object value) {
+    return !(value instanceof Boolean || value instanceof Character)
+        && EMPTY.stream().anyMatch(value::equals);
   }
 }

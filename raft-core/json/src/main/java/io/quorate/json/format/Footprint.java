@@ -95,7 +95,7 @@ public final class Footprint {
         .filter(each -> !JdkValues.isOfJdk(each)
             && Objects.equals(each.getProtectionDomain().getCodeSource(), application))
         .flatMap(each -> Stream.of(each.getDeclaredFields()))
-        .filter(field -> !Modifier.isStatic(field.getModifiers()) && Frontend.PLAIN.open(field))
+        .filter(field -> !Modifier.isStatic(field.getModifiers()) && Reflection.open(field))
         .toList();
   }
 }

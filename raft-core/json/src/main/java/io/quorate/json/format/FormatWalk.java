@@ -16,6 +16,7 @@ import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.jsontype.NamedType;
 import io.quorate.json.Since;
 import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -54,6 +55,9 @@ public final class FormatWalk {
   /** The first path at which each problem occurs. */
   private final Map<String, String> problems = new LinkedHashMap<>();
 
+  /** The transient collections and maps, with their paths. */
+  private final List<String> transients = new ArrayList<>();
+
   /** Creates a walk that also follows the results of the records that have one. */
   public FormatWalk(StoredJson<?> json, Function<Class<?>, @Nullable JavaType> results) {
     mapper = json.mapper();
@@ -72,6 +76,11 @@ public final class FormatWalk {
     return problems.entrySet().stream()
         .map(problem -> problem.getValue() + ": " + problem.getKey())
         .toList();
+  }
+
+  /** Returns the paths of the transient collections and maps so far, which a restore empties. */
+  public List<String> transients() {
+    return List.copyOf(transients);
   }
 
   /** Walks over a type that occurs at this path, and returns its name in the text. */
@@ -186,10 +195,11 @@ public final class FormatWalk {
             property.getName() + ": " + (isOpaque ? "custom" : describe(member.getType(), place));
         add(
             block,
-            since == null && DefaultValueFields.isOmitted(member) ? line + " @OmitIfUnused" : line,
+            since == null && DefaultValueFields.isMarked(member) ? line + " @OmitIfUnused" : line,
             since);
       }
     }
+    addTransients(bean, path);
     JavaType result = results.apply(bean.getBeanClass());
     if (result != null) {
       add(
@@ -197,6 +207,21 @@ public final class FormatWalk {
           RESULT + ": "
               + describe(result, "the result of " + bean.getBeanClass().getSimpleName()),
           null);
+    }
+  }
+
+  private void addTransients(BeanDescription bean, String path) {
+    List<String> stored = bean.findProperties().stream()
+        .filter(BeanPropertyDefinition::couldSerialize)
+        .map(BeanPropertyDefinition::getInternalName)
+        .toList();
+    for (Field field : Reflection.instanceFields(bean.getBeanClass())) {
+      Class<?> type = field.getType();
+      if (Modifier.isTransient(field.getModifiers())
+          && (Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type))
+          && !stored.contains(field.getName())) {
+        transients.add(path + "." + field.getName());
+      }
     }
   }
 

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.json.format;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.quorate.json.JsonSharing;
-import io.quorate.json.Since;
 import io.quorate.json.format.CollectionBehaviour.Order;
 import io.quorate.json.format.Layout.Kind;
 import io.quorate.json.format.StateImage.Node;
 import io.quorate.json.format.StateImage.Shared;
 import java.lang.reflect.Field;
-import java.math.BigDecimal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,31 +19,19 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.PriorityQueue;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the first difference between the {@link StateImage} of a state and that of its copy. */
+/** Finds the differences between the {@link StateImage} of a value and that of its copy. */
 final class ImageComparison {
-  private static final int MAX_DIFFERENCES = 12;
+  private static final int MAX_DIFFERENCES = 50;
 
   private static final String OTHER_VALUE = "it comes back with another value. Remove an annotation"
       + " or a constructor that changes it, use a type that docs/use/json.md lists, such as Instant,"
       + " or make the field transient.";
 
-  /**
-   * A difference. It names no values and no keys, because it ends up in logs and findings.
-   *
-   * @param isGrave whether a collection has lost its sorting, or an object or a number its class
-   */
-  record Difference(String path, String reason, boolean isGrave) {
-    String text() {
-      return "a restore would change " + path + ": " + reason;
-    }
-  }
-
+  private final boolean isInTransit;
   private final JsonSharing sharing;
   private final Consumer<String> onSharedValue;
 
@@ -58,19 +46,30 @@ final class ImageComparison {
 
   /** Creates a comparison that reports the path of each shared value that deserves a warning. */
   ImageComparison(JsonSharing sharing, Consumer<String> onSharedValue) {
+    this(false, sharing, onSharedValue);
+  }
+
+  private ImageComparison(
+      boolean isInTransit, JsonSharing sharing, Consumer<String> onSharedValue) {
+    this.isInTransit = isInTransit;
     this.sharing = sharing;
     this.onSharedValue = onSharedValue;
   }
 
-  /** Returns the texts of the first differences, so that one repair can mend all of them. */
-  String all(@Nullable Object live, @Nullable Object copy) {
-    StringJoiner texts = new StringJoiner(" Also, ");
+  /** Creates a comparison for the images of {@link StateImage#inTransit}. */
+  static ImageComparison inTransit() {
+    return new ImageComparison(true, JsonSharing.ALLOW, path -> {});
+  }
+
+  /** Returns the first differences, so that one repair can mend all of them. */
+  List<Difference> all(@Nullable Object live, @Nullable Object copy) {
+    List<Difference> all = new ArrayList<>();
     Difference next = compare(live, copy);
-    while (next != null && known.size() < MAX_DIFFERENCES && known.add(next.path)) {
-      texts.add(next.text());
+    while (next != null && known.size() < MAX_DIFFERENCES && known.add(next.path())) {
+      all.add(next);
       next = compare(live, copy);
     }
-    return texts.toString();
+    return all;
   }
 
   @Nullable
@@ -82,7 +81,8 @@ final class ImageComparison {
     } else if (copy instanceof Shared shared) {
       return accept(shared)
           ? compare(live, shared.content())
-          : here("it comes back shared with another field. Let the constructor create its own.");
+          : here(
+              "it comes back shared with another field. Let the constructor create its own.", copy);
     } else if (live == null || copy == null) {
       return live == null && copy == null ? null : ofNull(copy);
     } else if (live instanceof Node one && copy instanceof Node other && isAlike(one, other)) {
@@ -90,15 +90,14 @@ final class ImageComparison {
     } else if (classOf(live) == Object.class && isEmptyMap(copy)) {
       return null; // A plain object serves as a lock, and so can the map.
     } else if (classOf(live) != classOf(copy)) {
-      return new Difference(
-          path(),
+      return here(
           "a " + classOf(live).getName() + " comes back as a " + classOf(copy).getName()
-              + ". Declare its exact class or a sealed interface, and no Object.",
-          live instanceof Long
-              || live instanceof BigDecimal
-              || (live instanceof Node node && node.layout().kind == Kind.OBJECT));
+              + (JsonNode.class.isAssignableFrom(classOf(live))
+                  ? ". Keep the document in a String, or declare a record with its fields."
+                  : ". Declare its exact class or a sealed interface, and no Object."),
+          copy);
     }
-    return live.equals(copy) ? null : here(OTHER_VALUE);
+    return live.equals(copy) ? null : here(OTHER_VALUE, copy);
   }
 
   private static boolean isEmptyMap(Object image) {
@@ -121,33 +120,44 @@ final class ImageComparison {
   }
 
   private String path() {
-    StringBuilder path = new StringBuilder("state");
+    StringBuilder path = new StringBuilder();
     steps.forEach(step -> path.append(step instanceof Field field ? "." + field.getName() : step));
     return path.toString();
   }
 
-  private Difference here(String reason) {
-    return new Difference(path(), reason, false);
+  private Difference here(String reason, @Nullable Object copy) {
+    String arrival = copy == null
+        ? "null"
+        : copy instanceof Shared
+            ? "a copy"
+            : "the " + classOf(copy).getName() + " that JSON gives it";
+    return new Difference(path(), reason, arrival);
   }
 
   private Difference differenceOf(Shared shared) {
     Field first = shared.firstPlace();
     if (first == null) {
-      return here("it is shared with another collection or is a view of one, and comes back as a"
-          + " copy. Create a view in a method, or store a copy.");
+      return here(
+          "it is shared with another collection or is a view of one, and comes back as a"
+              + " copy. Create a view in a method, or store a copy.",
+          shared);
     }
-    return here("this mutable object also occurs in "
-        + first.getDeclaringClass().getSimpleName()
-        + "." + first.getName() + ", and comes back as two objects. Store it once and refer to it"
-        + " by a key. If it never changes, make it immutable, for example with List.copyOf in"
-        + " the constructor of a record, or pass JsonSharing.ALLOW to JsonStateMachine. In a typed"
-        + " service, declare an index transient, and rebuild it in withSetup.");
+    return here(
+        "this mutable object also occurs in "
+            + first.getDeclaringClass().getSimpleName()
+            + "." + first.getName()
+            + ", and comes back as two objects. Store it once and refer to it"
+            + " by a key. If it never changes, make it immutable, for example with List.copyOf in"
+            + " the constructor of a record, or pass JsonSharing.ALLOW to JsonStateMachine. In a typed"
+            + " service, declare an index transient, and rebuild it in withSetup.",
+        shared);
   }
 
   private Difference ofNull(@Nullable Object copy) {
     return copy == null
-        ? here(OTHER_VALUE)
-        : here("null comes back as a " + classOf(copy).getName() + ". Store that value instead.");
+        ? here(OTHER_VALUE, null)
+        : here(
+            "null comes back as a " + classOf(copy).getName() + ". Use that value instead.", copy);
   }
 
   private static Class<?> classOf(Object image) {
@@ -157,42 +167,52 @@ final class ImageComparison {
     return image instanceof Node node ? node.layout().type : image.getClass();
   }
 
-  private static boolean isAlike(Node live, Node copy) {
+  private boolean isAlike(Node live, Node copy) {
     Kind kind = live.layout().kind;
-    return live.layout().type == copy.layout().type
+    return CollectionBehaviour.withoutInitializer(live.layout().type) == copy.layout().type
+        || (live.content() instanceof JdkValues.Content one
+            && copy.content() instanceof JdkValues.Content other
+            && one.type() == other.type())
         || (kind == copy.layout().kind
             && (kind == Kind.COLLECTION
                 || kind == Kind.MAP
-                || (kind == Kind.ENTRY && JdkValues.isOfJdk(live.layout().type))));
+                || (kind == Kind.ENTRY && (isInTransit || JdkValues.isOfJdk(live.layout().type)))));
   }
 
   private @Nullable Difference ofNodes(Node live, Node copy) {
     boolean hasOrder = true;
     if (live.content() instanceof CollectionBehaviour one
         && copy.content() instanceof CollectionBehaviour other) {
-      String loss = one.lossIn(other, copy.layout().declared);
+      DeclaredType declared = copy.layout().declared;
+      String loss = isInTransit
+          ? one.lossInTransit(other, live.elements().length / width(live), declared)
+          : one.lossIn(other, declared);
       boolean canGoOn = live.fields().length == copy.fields().length && !known.isEmpty();
       if (loss != null && !(canGoOn && known.contains(path()))) {
-        boolean sorts =
-            one.order() == Order.SORTED || PriorityQueue.class.isAssignableFrom(one.type());
-        boolean losesSorting = one.order() != other.order()
-            || (one.comparator() != null && other.comparator() == null);
-        return new Difference(path(), loss, sorts && losesSorting);
+        return here(loss, copy);
       }
       hasOrder = one.order() != Order.ANY;
     } else if (!Objects.deepEquals(live.content(), copy.content())) {
-      return here(OTHER_VALUE);
+      return here(OTHER_VALUE, copy);
     }
     if (live.elements().length != copy.elements().length) {
-      return here("it comes back with other elements. Keys and elements of sets must stay different"
-          + " in JSON, and an Optional must not contain another.");
+      return here(
+          "it comes back with other elements. Keys and elements of sets must stay different"
+              + " in JSON, and an Optional must not contain another.",
+          copy);
     }
     if (live.layout().isKotlinDeque
+        && !isInTransit
         && (live.fields().length != copy.fields().length || ofFields(live, copy) != null)) {
-      return here("the digest includes the buffer of Kotlin's ArrayDeque, which comes back changed."
-          + " Use java.util.ArrayDeque, and raise digestVersion.");
+      return here(
+          "the digest includes the buffer of Kotlin's ArrayDeque, which comes back changed."
+              + " Use java.util.ArrayDeque, and raise digestVersion.",
+          copy);
     }
-    Difference inFields = live.layout().isKotlinDeque ? null : ofFields(live, copy);
+    // The fields of a container that comes back as another class only hold its elements.
+    boolean hasFields = !live.layout().isKotlinDeque
+        && (live.layout().kind == Kind.OBJECT || live.layout().type == copy.layout().type);
+    Difference inFields = hasFields ? ofFields(live, copy) : null;
     if (inFields != null) {
       return inFields;
     }
@@ -203,26 +223,41 @@ final class ImageComparison {
   private @Nullable Difference ofFields(Node live, Node copy) {
     for (int i = 0; i < live.fields().length; i++) {
       Layout.Part part = live.layout().fields.get(i);
+      if (isSkipped(part, live.fields()[i], copy.fields()[i])) {
+        continue;
+      }
       steps.addLast(part.field());
       Difference found = compare(live.fields()[i], copy.fields()[i]);
-      if (found != null) {
-        if (live.content() instanceof CollectionBehaviour) {
-          found = here("JSON stores only the elements of a collection. Move this field and the"
-              + " collection into a class of their own.");
-        } else if (part.isOmittedIfUnused()
-            && (live.fields()[i] == null || copy.fields()[i] == null)) {
-          found = here(
-              (part.field().isAnnotationPresent(Since.class) ? "@Since" : "@OmitIfUnused")
-                  + " stores null, 0 and empty alike. Use only one of them, and let the constructor or"
-                  + " the initializer give it to a missing field. To tell 0 from none, use an Optional.");
-        }
+      if (found != null && live.content() instanceof CollectionBehaviour) {
+        found = here(
+            "JSON stores only the elements of a collection. Move this field and the"
+                + " collection into a class of their own.",
+            copy.fields()[i]);
       }
       steps.removeLast();
-      if (found != null && !known.contains(found.path)) {
+      if (found != null && !known.contains(found.path())) {
         return found;
       }
     }
     return null;
+  }
+
+  private static boolean isSkipped(Layout.Part part, @Nullable Object live, @Nullable Object copy) {
+    return part.field().getType() == JsonNodeFactory.class
+        || (part.isOmittedIfUnused()
+            && (live == null || copy == null)
+            && isUnused(live)
+            && isUnused(copy));
+  }
+
+  private static boolean isUnused(@Nullable Object image) {
+    if (image instanceof Shared shared) {
+      return isUnused(shared.content());
+    } else if (image instanceof Node node) {
+      // A value of any other kind is omitted only if it is unused, so it cannot come back as null.
+      return node.layout().kind != Kind.OBJECT && node.elements().length == 0;
+    }
+    return DefaultValueFields.isUnused(image);
   }
 
   /** Returns the number of images that one element has: a key and a value for a map. */
@@ -260,7 +295,7 @@ final class ImageComparison {
         // The element has no partner, so another one can only suggest the cause.
         return Objects.requireNonNullElse(
             ofElement(live, i, copy, candidates.isEmpty() ? i : candidates.get(0)),
-            new Difference(path() + "[*]", OTHER_VALUE, false));
+            new Difference(path() + "[*]", OTHER_VALUE, "what JSON gives it"));
       }
       Difference found = ofElement(live, i, copy, candidates.remove(partner));
       if (found != null) {
@@ -308,8 +343,8 @@ final class ImageComparison {
     int hash = node.content() == null || node.content() instanceof CollectionBehaviour
         ? 0
         : Arrays.deepHashCode(new Object[] {node.content()});
-    for (Object field : node.fields()) {
-      hash = hash * 1_000_003 + hash(field);
+    for (int i = 0; node.layout().kind == Kind.OBJECT && i < node.fields().length; i++) {
+      hash = hash * 1_000_003 + (isUnused(node.fields()[i]) ? 0 : hash(node.fields()[i]));
     }
     for (Object element : node.elements()) {
       hash += Integer.rotateLeft(hash(element) * 0x9e3779b9, 15) * 0x9e3779b9;

@@ -38,12 +38,6 @@ final class JacksonNameAliases extends NopAnnotationIntrospector {
   /** Jackson asks for the aliases of a member without its class, whose annotation decides. */
   private final transient Map<Annotated, Set<String>> aliases = new ConcurrentHashMap<>();
 
-  private final transient Frontend frontend;
-
-  JacksonNameAliases(Frontend frontend) {
-    this.frontend = frontend;
-  }
-
   /** Returns the modifier that sees each class before Jackson asks for its aliases. */
   BeanDeserializerModifier collector() {
     return new BeanDeserializerModifier() {
@@ -127,7 +121,7 @@ final class JacksonNameAliases extends NopAnnotationIntrospector {
       if (annotation != null) {
         Constructor<?> constructor =
             ((Class<?>) twin.getMethod("value").invoke(annotation)).getDeclaredConstructor();
-        if (!frontend.open(constructor)) {
+        if (!Reflection.open(constructor)) {
           constructor.setAccessible(true); // Its exception names the package to open.
         }
         Object strategy = constructor.newInstance();
@@ -142,7 +136,7 @@ final class JacksonNameAliases extends NopAnnotationIntrospector {
   /** Gives the strategy only the name. One that needs its other arguments adds no alias. */
   private String translate(Object strategy, String methodName, String name) {
     for (Method method : strategy.getClass().getMethods()) {
-      if (method.getName().equals(methodName) && frontend.open(method)) {
+      if (method.getName().equals(methodName) && Reflection.open(method)) {
         Object[] arguments = Stream.of(method.getParameterTypes())
             .map(parameter -> parameter == String.class ? name : null)
             .toArray();

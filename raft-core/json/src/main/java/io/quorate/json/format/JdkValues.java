@@ -15,7 +15,6 @@ import java.util.Set;
 import java.util.TimeZone;
 import java.util.UUID;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** What is known about the values of the JDK, whose fields reflection cannot read. */
 final class JdkValues {
@@ -47,13 +46,8 @@ final class JdkValues {
    * Returns whether the values of a class never change, and {@code equals} compares all of them.
    */
   static boolean isImmutable(Class<?> type) {
-    return IMMUTABLE.contains(type) || type.getPackageName().equals("java.time");
-  }
-
-  static boolean hasEquals(Class<?> type) {
-    return Stream.of(type.getMethods())
-        .anyMatch(method ->
-            method.getName().equals("equals") && method.getDeclaringClass() != Object.class);
+    return IMMUTABLE.contains(type)
+        || (type.getPackageName().equals("java.time") && !type.isArray());
   }
 
   /** Returns the content of a value as a text that is the same on all servers. */
@@ -61,9 +55,7 @@ final class JdkValues {
   static String text(Object value) {
     if (value instanceof Date date) {
       // A java.sql.Timestamp has nanoseconds, and a java.sql.Date has no instant.
-      return date.getClass().getName().equals("java.sql.Timestamp")
-          ? date.toInstant().toString()
-          : Long.toString(date.getTime());
+      return isTimestamp(date) ? date.toInstant().toString() : Long.toString(date.getTime());
     } else if (value instanceof Calendar calendar) {
       return calendar.getTimeInMillis() + " " + calendar.getTimeZone().getID();
     } else if (value instanceof TimeZone zone) {
@@ -78,5 +70,37 @@ final class JdkValues {
       return buffer.position() + " " + buffer.capacity() + " " + HexFormat.of().formatHex(content);
     }
     return value.toString();
+  }
+
+  /**
+   * What a receiver must get of a value whose fields are closed.
+   *
+   * @param type the class of the value, or the one that stands for several classes
+   */
+  record Content(Class<?> type, String text) {}
+
+  /** Returns the content of a value, without what only later changes would show. */
+  @SuppressWarnings({"JavaUtilDate", "JavaInstantGetSecondsGetNano"})
+ static Content contentOf(Object value) {
+    if (value instanceof ByteBuffer buffer) {
+      return new Content(
+          ByteBuffer.class, text(ByteBuffer.allocate(buffer.remaining()).put(buffer.duplicate())));
+    } else if (value instanceof Date date && isOfJdk(date.getClass())) {
+      // JDBC returns a Timestamp for a Date, and it has further digits.
+      int nanos = isTimestamp(date) ? date.toInstant().getNano() % 1_000_000 : 0;
+      return new Content(Date.class, date.getTime() + " " + nanos);
+    } else if (value instanceof StackTraceElement frame) {
+      // It loses only the names of its class loader and its module.
+      return new Content(
+          StackTraceElement.class,
+          frame.getClassName() + " " + frame.getMethodName() + " " + frame.getFileName() + " "
+              + frame.getLineNumber());
+    }
+    return new Content(value.getClass(), text(value));
+  }
+
+  @SuppressWarnings("JavaUtilDate")
+  private static boolean isTimestamp(Date date) {
+    return date.getClass().getName().equals("java.sql.Timestamp");
   }
 }

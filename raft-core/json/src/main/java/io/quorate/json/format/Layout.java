@@ -4,9 +4,10 @@ package io.quorate.json.format;
 import com.fasterxml.jackson.annotation.JsonBackReference;
 import com.fasterxml.jackson.annotation.JsonIdentityInfo;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quorate.json.Since;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -38,24 +39,21 @@ final class Layout {
     OBJECT
   }
 
-  /** A stored field, with the hash of its name. */
-  record Part(Field field, DeclaredType type, long nameHash, boolean isBackReference) {
+  /**
+   * A stored field, with the hash of its name.
+   *
+   * @param isOmittedIfUnused whether null, 0 and empty count as alike
+   */
+  record Part(
+      Field field,
+      DeclaredType type,
+      long nameHash,
+      boolean isBackReference,
+      @Nullable Since since,
+      boolean isOmittedIfUnused) {
     @Nullable
     Object of(Object owner) {
       return Reflection.read(field, owner);
-    }
-
-    boolean isOmittedIfUnused() {
-      return DefaultValueFields.isOmitted(field);
-    }
-  }
-
-  /** A state has an object whose module does not open its fields. */
-  static final class ClosedException extends IllegalStateException {
-    private static final long serialVersionUID = 1;
-
-    ClosedException(String message) {
-      super(message);
     }
   }
 
@@ -92,15 +90,22 @@ final class Layout {
    */
   final boolean isKotlinDeque;
 
+  /** Why the fields cannot be read, which a state must allow. Null if they can. */
+  private final @Nullable String whyClosed;
+
+  private volatile @Nullable Binding binding;
+  private volatile @Nullable Boolean isPlain;
+
   Layout(DeclaredType declared, Object sample) {
     this.declared = declared;
     type = sample.getClass();
     List<Field> stored = sample instanceof Enum ? List.of() : storedFields(type);
-    boolean isOpen = stored.stream().allMatch(declared.frontend()::open);
+    Optional<Field> closed =
+        stored.stream().filter(field -> !Reflection.open(field)).findFirst();
+    boolean isOpen = closed.isEmpty();
     kind = kindOf(sample, isOpen);
-    if (declared.frontend().refusesClosedClasses() && kind != kindOf(sample, true)) {
-      throw closed(stored);
-    }
+    whyClosed =
+        kind == kindOf(sample, true) ? null : howToOpen(closed.orElseThrow().getDeclaringClass());
     isKotlinDeque = type.getName().equals(CollectionBehaviour.KOTLIN_DEQUE);
     fields = stored.stream()
         .filter(field -> isOpen && !CollectionBehaviour.isUnmodifiable(type))
@@ -108,7 +113,9 @@ final class Layout {
             field,
             declared.ofField(type, field),
             nameHash(field),
-            field.isAnnotationPresent(JsonBackReference.class)))
+            field.isAnnotationPresent(JsonBackReference.class),
+            field.getAnnotation(Since.class),
+            DefaultValueFields.isMarked(field) && !field.isAnnotationPresent(Since.class)))
         .toList();
     keys = declared.ofArgument(kind == Kind.ENTRY ? Map.Entry.class : Map.class, 0);
     elements = switch (kind) {
@@ -131,13 +138,59 @@ final class Layout {
     isDataClass = isValue && ValueClasses.isDataClass(type);
   }
 
-  private ClosedException closed(List<Field> stored) {
-    Class<?> owner = stored.stream()
-        .filter(field -> !declared.frontend().open(field))
-        .findFirst()
-        .orElseThrow()
-        .getDeclaringClass();
-    return new ClosedException(howToOpen(owner));
+  /** Returns whether this is a record in which nothing can change. */
+  boolean isImmutable() {
+    return type.isRecord() && fields.stream().allMatch(part -> part.type.isImmutable());
+  }
+
+  /** Throws an {@code IllegalStateException} if the module of the class hides its fields. */
+  void requireOpen() {
+    if (whyClosed != null) {
+      throw new IllegalStateException(whyClosed);
+    }
+  }
+
+  /**
+   * Returns how Jackson creates an object of this class.
+   *
+   * @throws IllegalArgumentException if the annotations of the class contradict each other
+   */
+  Binding binding() {
+    Binding known = binding;
+    if (known == null) {
+      ObjectMapper mapper = declared.mapper();
+      known =
+          new Binding(mapper, DeclaredType.specialized(mapper, declared.javaType(), type), fields);
+      binding = known;
+    }
+    return known;
+  }
+
+  /** Returns whether a restore creates this class, and gives it each field by its declared type. */
+  boolean isPlain() {
+    Boolean known = isPlain;
+    if (known == null) {
+      try {
+        known = !JdkValues.isOfJdk(type)
+            && declared.names(type)
+            && !hasIdentity
+            && binding().isFieldwise();
+      } catch (IllegalArgumentException e) {
+        known = false;
+      }
+      isPlain = known;
+    }
+    return known;
+  }
+
+  /** Returns whether the JSON may lack a field that has {@link Since} and an unused value. */
+  boolean omits(Object owner, String name) {
+    for (int i = 0; i < fields.size(); i++) {
+      if (fields.get(i).field.getName().equals(name)) {
+        return binding().restoresUnwritten(owner, i);
+      }
+    }
+    return true;
   }
 
   /** Returns the text for a class whose module keeps its fields closed. */
@@ -149,14 +202,9 @@ final class Layout {
 
   /** Returns the fields of an instance that are declared outside the JDK and are not transient. */
   static List<Field> storedFields(Class<?> type) {
-    List<Field> all = new ArrayList<>();
-    for (Class<?> c = type; c != null && !JdkValues.isOfJdk(c); c = c.getSuperclass()) {
-      Stream.of(c.getDeclaredFields())
-          .filter(field -> (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
-          .filter(field -> !field.isSynthetic())
-          .forEach(all::add);
-    }
-    return all;
+    return Reflection.instanceFields(type).stream()
+        .filter(field -> !Modifier.isTransient(field.getModifiers()))
+        .toList();
   }
 
   private static Kind kindOf(Object value, boolean isOpen) {

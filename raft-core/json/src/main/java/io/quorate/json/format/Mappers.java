@@ -24,8 +24,8 @@ final class Mappers {
 
   private Mappers() {}
 
-  static JsonMapper.Builder builder(Frontend frontend) {
-    JacksonNameAliases names = new JacksonNameAliases(frontend);
+  static JsonMapper.Builder builder() {
+    JacksonNameAliases names = new JacksonNameAliases();
     return JsonMapper.builder(factory())
         .annotationIntrospector(AnnotationIntrospector.pair(names, new SealedTypes()))
         .addModules(new Jdk8Module(), new JavaTimeModule(), new ParameterNamesModule())
@@ -33,7 +33,7 @@ final class Mappers {
         .addModule(new SimpleModule().addAbstractTypeMapping(Set.class, LinkedHashSet.class))
         .addModule(new SimpleModule("keys").setSerializerModifier(new MapKeys()))
         .addModule(new SimpleModule("names").setDeserializerModifier(names.collector()))
-        .addModule(new SimpleModule("singletons").setDeserializerModifier(new Singletons(frontend)))
+        .addModule(new SimpleModule("singletons").setDeserializerModifier(new Singletons()))
         .addModule(new SimpleModule("jdk").setDeserializerModifier(new SealedJdkTypes()))
         .addModule(DefaultValueFields.module())
         .addHandler(new DefaultValueFields())
@@ -63,8 +63,8 @@ final class Mappers {
             .build())
         .streamWriteConstraints(
             StreamWriteConstraints.builder().maxNestingDepth(MAX_DEPTH).build())
-        // The table of names refuses keys of a map whose hashes collide.
-        .disable(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
+        // The table of names would keep the keys of maps, and refuse those whose hashes collide.
+        .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
         .disable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)
         .build();
   }

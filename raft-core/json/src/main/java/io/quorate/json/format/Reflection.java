@@ -1,9 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.json.format;
 
+import com.fasterxml.jackson.databind.util.ClassUtil;
 import java.lang.annotation.Annotation;
+import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Field;
+import java.lang.reflect.Member;
+import java.lang.reflect.Modifier;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +17,21 @@ import org.jspecify.annotations.Nullable;
 final class Reflection {
   private Reflection() {}
 
+  /**
+   * Makes a member accessible, and returns whether it could. An application must open its packages
+   * to Jackson anyway, so it need not name this module.
+   */
+  static <M extends AccessibleObject & Member> boolean open(M member) {
+    try {
+      if (!member.trySetAccessible()) {
+        ClassUtil.checkAndFixAccess(member, true);
+      }
+      return true;
+    } catch (IllegalArgumentException closed) {
+      return false;
+    }
+  }
+
   /** Reads a field that is accessible. The owner of a static field is null. */
   static @Nullable Object read(Field field, @Nullable Object owner) {
     try {
@@ -19,6 +39,15 @@ final class Reflection {
     } catch (IllegalAccessException e) {
       throw new IllegalStateException(e);
     }
+  }
+
+  /** Returns the fields of an instance that are declared in source code outside the JDK. */
+  static List<Field> instanceFields(Class<?> type) {
+    return hierarchy(type)
+        .takeWhile(each -> !JdkValues.isOfJdk(each))
+        .flatMap(each -> Stream.of(each.getDeclaredFields()))
+        .filter(field -> !Modifier.isStatic(field.getModifiers()) && !field.isSynthetic())
+        .toList();
   }
 
   /** Returns a class and its superclasses, from the class upwards. */

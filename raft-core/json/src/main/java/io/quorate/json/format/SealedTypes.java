@@ -3,7 +3,6 @@ package io.quorate.json.format;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeName;
-import com.fasterxml.jackson.databind.SerializationConfig;
 import com.fasterxml.jackson.databind.cfg.MapperConfig;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
@@ -19,26 +18,13 @@ import org.jspecify.annotations.Nullable;
  * name of the class, and can name only a permitted one.
  */
 final class SealedTypes extends StoredFields {
-  /**
-   * The system property for a server that runs beside preview 3 on a JDK with the
-   * {@link SealedJdkTypes}. The server then writes the bytes of that release.
-   */
-  static final String TYPED_JDK_CLASSES = "io.quorate.json.typedJdkClasses";
 
   private static final long serialVersionUID = 1;
-
-  private final boolean typesJdkClasses = Boolean.getBoolean(TYPED_JDK_CLASSES);
 
   @Override
   public JsonTypeInfo.@Nullable Value findPolymorphicTypeInfo(
       MapperConfig<?> config, Annotated element) {
     JsonTypeInfo.Value annotated = super.findPolymorphicTypeInfo(config, element);
-    if (typesJdkClasses
-        && config instanceof SerializationConfig
-        && element instanceof AnnotatedClass
-        && SealedJdkTypes.isOne(element.getRawType())) {
-      return JsonTypeInfo.Value.from(Named.class.getAnnotation(JsonTypeInfo.class));
-    }
     return annotated != null || !isSealed(element)
         ? annotated
         : JsonTypeInfo.Value.from(Named.class.getAnnotation(JsonTypeInfo.class));
@@ -63,7 +49,7 @@ final class SealedTypes extends StoredFields {
    * An enum whose constants have bodies is sealed too. Each JDK seals more of its own classes, and
    * that must not change the format.
    */
-  private static boolean isSealed(Class<?> type) {
+  static boolean isSealed(Class<?> type) {
     return type.isSealed() && !type.isEnum() && !JdkValues.isOfJdk(type);
   }
 

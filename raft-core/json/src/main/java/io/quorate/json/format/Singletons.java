@@ -22,12 +22,6 @@ import org.jspecify.annotations.Nullable;
 final class Singletons extends BeanDeserializerModifier {
   private static final long serialVersionUID = 1;
 
-  private final transient Frontend frontend;
-
-  Singletons(Frontend frontend) {
-    this.frontend = frontend;
-  }
-
   @Override
   public JsonDeserializer<?> modifyDeserializer(
       DeserializationConfig config, BeanDescription bean, JsonDeserializer<?> reader) {
@@ -35,7 +29,7 @@ final class Singletons extends BeanDeserializerModifier {
     return instance == null ? reader : new Reader(reader, instance);
   }
 
-  private @Nullable Object instanceOf(Class<?> type) {
+  static @Nullable Object instanceOf(Class<?> type) {
     Field constant = Reflection.hierarchy(type)
         .flatMap(each -> Stream.of(each.getDeclaredFields()))
         .filter(field -> field.getName().equals("INSTANCE") && field.getType() == type)
@@ -48,7 +42,7 @@ final class Singletons extends BeanDeserializerModifier {
             .allMatch(c -> Modifier.isPrivate(c.getModifiers()) && c.getParameterCount() == 0)
         && Layout.storedFields(type).stream()
             .allMatch(f -> f.getDeclaringClass() != type && Modifier.isFinal(f.getModifiers()));
-    return constant != null && isSingleton && frontend.open(constant)
+    return constant != null && isSingleton && Reflection.open(constant)
         ? Reflection.read(constant, null)
         : null;
   }

@@ -82,6 +82,9 @@ final class StateImage {
     }
   }
 
+  /** Whether the value is sent and not stored, so that only its content and its order count. */
+  private final boolean isInTransit;
+
   private final boolean allowsViews;
   private final boolean hasDigest;
   private final AncestorTracker ancestors = new AncestorTracker();
@@ -90,7 +93,8 @@ final class StateImage {
   /** The collections behind unmodifiable wrappers. Several wrappers may share one. */
   private final IdentityHashMap<Object, List<Occurrence>> viewed = new IdentityHashMap<>();
 
-  private StateImage(JsonSharing sharing, boolean hasDigest) {
+  private StateImage(boolean isInTransit, JsonSharing sharing, boolean hasDigest) {
+    this.isInTransit = isInTransit;
     this.hasDigest = hasDigest;
     allowsViews = sharing == JsonSharing.ALLOW;
   }
@@ -98,7 +102,12 @@ final class StateImage {
   /** Returns the image. For a state with a digest, it has everything that the digest reads. */
   static @Nullable Object of(
       DeclaredType type, @Nullable Object state, JsonSharing sharing, boolean hasDigest) {
-    return new StateImage(sharing, hasDigest).image(type, state, null);
+    return new StateImage(false, sharing, hasDigest).image(type, state, null);
+  }
+
+  /** Returns the image of a command, a query or a result. */
+  static @Nullable Object inTransit(DeclaredType type, @Nullable Object value) {
+    return new StateImage(true, JsonSharing.ALLOW, false).image(type, value, null);
   }
 
   private @Nullable Object image(DeclaredType type, @Nullable Object value, @Nullable Field place) {
@@ -108,7 +117,11 @@ final class StateImage {
     Layout layout = type.layoutOf(value);
     if (layout.kind == Kind.CONSTANT || layout.kind == Kind.ENUM) {
       return value;
-    } else if (layout.isValue || isRestoredMonitor(value, place)) {
+    } else if (isInTransit) {
+      return ofObject(layout, value, place);
+    }
+    layout.requireOpen();
+    if (layout.isValue || isRestoredMonitor(value, place)) {
       ancestors.enter();
       Object image = ofObject(layout, value, place);
       ancestors.leaveValue(value);
@@ -201,10 +214,11 @@ final class StateImage {
         };
   }
 
-  private static @Nullable Object content(Layout layout, Object value) {
+  private @Nullable Object content(Layout layout, Object value) {
     return switch (layout.kind) {
-      case OPAQUE -> JdkValues.text(value);
-      case COLLECTION, MAP -> CollectionBehaviour.of(value);
+      case OPAQUE -> isInTransit ? JdkValues.contentOf(value) : JdkValues.text(value);
+      case COLLECTION, MAP ->
+        isInTransit ? CollectionBehaviour.inTransit(value) : CollectionBehaviour.of(value);
       case PRIMITIVE_ARRAY -> {
         int length = Array.getLength(value);
         Object copy = Array.newInstance(layout.type.getComponentType(), length);

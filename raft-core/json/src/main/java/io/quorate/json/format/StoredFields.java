@@ -13,13 +13,15 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import io.quorate.json.OmitIfUnused;
+import io.quorate.json.Since;
 import java.lang.annotation.Annotation;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Hides the annotations that omit or shorten a value. A class often has them for HTTP, and the
- * value would be lost in the log and in snapshots. Only {@link OmitIfUnused} omits a field.
+ * value would be lost in the log and in snapshots. Only {@link OmitIfUnused} and
+ * {@link SinceFields} omit a field.
  */
 class StoredFields extends JacksonAnnotationIntrospector {
   private static final long serialVersionUID = 1;
@@ -42,7 +44,7 @@ class StoredFields extends JacksonAnnotationIntrospector {
 
   @Override
   public JsonInclude.Value findPropertyInclusion(Annotated element) {
-    return DefaultValueFields.isOmitted(element)
+    return DefaultValueFields.isMarked(element) && !element.hasAnnotation(Since.class)
         ? DefaultValueFields.OMISSION
         : super.findPropertyInclusion(element);
   }

@@ -7,6 +7,9 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.cfg.PackageVersion;
+import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
+import com.fasterxml.jackson.databind.exc.MismatchedInputException;
+import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.type.TypeFactory;
@@ -21,7 +24,8 @@ import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -32,17 +36,20 @@ import org.jspecify.annotations.Nullable;
  * @param <T> the declared type
  */
 public final class StoredJson<T> {
-  private final Frontend frontend;
   private final JsonMapper mapper;
   private final JavaType root;
   private final ObjectWriter writer;
+  private final ObjectWriter sorting;
   private final ObjectReader reader;
-  private final DeclaredType declared;
-  private final SerializedValueVisitor values;
 
-  /** Creates the form of a class for the API of this module. */
+  /** The reader that skips every unknown field. */
+  private final ObjectReader skipping;
+
+  private final DeclaredType declared;
+
+  /** Creates the form of a class. */
   public static <T> StoredJson<T> of(Class<T> type) {
-    return new StoredJson<>(types -> types.constructType(type), Frontend.PLAIN);
+    return new StoredJson<>(types -> types.constructType(type));
   }
 
   /**
@@ -50,29 +57,37 @@ public final class StoredJson<T> {
    *
    * @param type builds the type with the mapper's factory, because only that knows {@code Optional}
    */
-  public StoredJson(Function<TypeFactory, JavaType> type, Frontend frontend) {
-    this(type, frontend, List.of());
+  public StoredJson(Function<TypeFactory, JavaType> type) {
+    this(type, mapper -> {});
   }
 
-  private StoredJson(
-      Function<TypeFactory, JavaType> type, Frontend frontend, List<SimpleModule> more) {
+  private StoredJson(Function<TypeFactory, JavaType> type, Consumer<JsonMapper.Builder> variant) {
     try {
-      mapper = Mappers.builder(frontend)
+      JsonMapper.Builder builder = Mappers.builder()
           .addModule(TransientContentCheck.module())
-          .addModules(more)
-          .build();
+          .addModule(
+              new SimpleModule("since").setSerializerModifier(new SinceFields(this::declare)))
+          .addModule(new SimpleModule("order").setSerializerModifier(new HashOrder(this::mapper)));
+      variant.accept(builder);
+      mapper = builder.build();
     } catch (LinkageError e) {
       throw new IllegalStateException(
           "raft-json needs all parts of Jackson 2.18 or later, and has" + " jackson-databind "
               + PackageVersion.VERSION + ". Import Jackson's BOM.",
           e);
     }
-    this.frontend = frontend;
     root = type.apply(mapper.getTypeFactory());
+    declared = DeclaredType.root(mapper, root);
     writer = mapper.writerFor(root);
+    sorting = writer.withAttribute(HashOrder.class, true);
     reader = mapper.readerFor(root);
-    declared = DeclaredType.root(mapper, frontend, root);
-    values = new SerializedValueVisitor(mapper, root);
+    skipping = reader
+        .with(reader.getConfig().withNoProblemHandlers())
+        .without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+  }
+
+  private DeclaredType declare(JavaType type) {
+    return declared.of(type);
   }
 
   /** Returns the declared type. */
@@ -82,25 +97,23 @@ public final class StoredJson<T> {
 
   /** Returns the form of the same type with one of the {@link Variants}. */
   public StoredJson<T> with(SimpleModule variant) {
-    return new StoredJson<>(types -> root, frontend, List.of(variant));
+    return new StoredJson<>(types -> root, mapper -> mapper.addModule(variant));
+  }
+
+  /**
+   * Returns the form of the same type for JSON that a person may type, and that is never stored.
+   */
+  public StoredJson<T> withoutGuesses() {
+    return new StoredJson<>(types -> root, LiteralReading::configure);
   }
 
   JsonMapper mapper() {
     return mapper;
   }
 
-  Frontend frontend() {
-    return frontend;
-  }
-
-  /** Returns the codec, which refuses what would lose data, and warns of other changes. */
+  /** Returns the codec, whose {@code encode} refuses a value that would not arrive alike. */
   public Codec<T> codec() {
-    return codec(EncodeCheck.warning(frontend, values, this::read));
-  }
-
-  /** Returns a codec that refuses the values about which {@link #codec()} warns. */
-  public Codec<T> strictCodec() {
-    return codec(EncodeCheck.strict(frontend, values, this::read));
+    return Codec.<T>serializing(value -> encode(value, reader), this::read);
   }
 
   /**
@@ -108,40 +121,80 @@ public final class StoredJson<T> {
    * release, and no server applies what it reads.
    */
   public Codec<T> resultCodec() {
-    EncodeCheck check = EncodeCheck.warning(frontend, values, this::read);
-    ObjectReader skipping = reader
-        .with(reader.getConfig().withNoProblemHandlers())
-        .without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
-    return Codec.<T>serializing(value -> encode(value, check), json -> read(skipping, json));
+    return Codec.<T>serializing(value -> encode(value, skipping), json -> read(skipping, json));
   }
 
-  private Codec<T> codec(EncodeCheck check) {
-    return Codec.<T>serializing(value -> encode(value, check), this::read);
-  }
-
-  private byte[] encode(T value, EncodeCheck check) throws IOException {
-    try {
-      byte[] json = writer.writeValueAsBytes(value);
-      check.verify(value, json);
-      return json;
-    } catch (TransientContentCheck.Refusal e) {
-      throw new IllegalArgumentException(
-          "JSON would change " + root.getRawClass().getSimpleName() + e.pathAndReason());
+  /** Returns a value as its receiver gets it, or throws as the codec does. */
+  public T copyOf(T value) {
+    if (value != null
+        && declared.layoutOf(value).isImmutable()
+        && Exactness.holds(declared, value)) {
+      return value;
     }
+    Codec<T> codec = codec();
+    return codec.decode(codec.encode(value));
+  }
+
+  private byte[] encode(T value, ObjectReader receiver) {
+    byte[] json;
+    Difference difference;
+    try {
+      json = sorting.writeValueAsBytes(value);
+      difference = Exactness.holds(declared, value) ? null : compare(value, json, receiver);
+    } catch (IOException | RuntimeException e) {
+      throw new IllegalArgumentException("JSON would change " + explain(e, nameOf(value)), e);
+    }
+    if (difference != null) {
+      throw new IllegalArgumentException("JSON would change " + difference.text(nameOf(value)));
+    }
+    return json;
+  }
+
+  private String nameOf(T value) {
+    boolean isDeclared = value == null || root.isContainerType() || root.isReferenceType();
+    return (isDeclared ? root.getRawClass() : value.getClass()).getSimpleName();
+  }
+
+  /** Returns the place, the reason and the repair of a failure to write or to read a value. */
+  String explain(Exception failure, String name) {
+    JavaType type = failure instanceof InvalidDefinitionException invalid
+        ? invalid.getType()
+        : failure instanceof MismatchedInputException input && input.getTargetType() != null
+            ? mapper.constructType(input.getTargetType())
+            : null;
+    Difference difference = Difference.of(failure);
+    if (type == null) {
+      return difference.text(name);
+    }
+    Class<?> raw = type.getRawClass();
+    if (!JdkValues.isOfJdk(raw)
+        && !raw.getModule().isOpen(raw.getPackageName(), ObjectWriter.class.getModule())) {
+      return name + difference.path() + ": " + Layout.howToOpen(raw);
+    }
+    // The declared type has the more exact repair.
+    FormatWalk walk = new FormatWalk(this, record -> null);
+    walk.describe(type, name + difference.path());
+    return walk.problems().isEmpty() ? difference.text(name) : walk.problems().get(0);
+  }
+
+  private @Nullable Difference compare(T value, byte[] json, ObjectReader receiver)
+      throws IOException {
+    try {
+      return compare(value, read(receiver, json));
+    } catch (UnrecognizedPropertyException e) {
+      // The field may be that of a subclass, for which the comparison knows the repair.
+      return Objects.requireNonNullElse(compare(value, read(skipping, json)), Difference.of(e));
+    }
+  }
+
+  private @Nullable Difference compare(T value, T copy) {
+    return walking(() -> ImageComparison.inTransit()
+        .compare(StateImage.inTransit(declared, value), StateImage.inTransit(declared, copy)));
   }
 
   /** Returns the JSON of a value, without the checks of the codec. */
   public byte[] write(T value) throws IOException {
     return writer.writeValueAsBytes(value);
-  }
-
-  ObjectWriter writer() {
-    return writer;
-  }
-
-  /** Returns a new writer that omits the content that {@link TransientContentCheck} refuses. */
-  ObjectWriter lossyWriter() {
-    return Mappers.builder(frontend).build().writerFor(root);
   }
 
   /** Reads what {@link #write} has returned. */
@@ -198,6 +251,11 @@ public final class StoredJson<T> {
   /** Returns the highest {@code Since} that a value uses. */
   public VersionMarks marksOf(T value) {
     return marksOf(value, Integer.MAX_VALUE);
+  }
+
+  /** Returns the highest {@code Since} in the JSON of a value, which may have a boxed 0. */
+  public VersionMarks writtenMarksOf(T value) {
+    return walking(() -> VersionMarks.writtenBy(declared, value));
   }
 
   /** Returns the highest {@code Since} outside the fields that are later than a version. */

@@ -45,17 +45,12 @@ public final class StoredState<S> {
   }
 
   /**
-   * Returns the state with which a server starts.
+   * Returns the state with which a server starts, or null if there is none.
    *
-   * @param type what a failure calls the type of the state
-   * @throws IllegalArgumentException if JSON cannot restore the empty state
+   * @param problems gets each thing that a restore would change in the empty state
    */
-  public S start(String type) {
-    try {
-      return snapshots.copyOfEmpty(empty);
-    } catch (RuntimeException e) {
-      throw new IllegalArgumentException("JSON cannot restore " + type + ": " + e.getMessage(), e);
-    }
+  public @Nullable S start(Consumer<String> problems) {
+    return snapshots.copyOfEmpty(empty, problems);
   }
 
   /** Returns a hash of all values in a state. */

@@ -17,7 +17,6 @@ import io.quorate.json.format.bytecode.JavaSerialization;
 import java.io.IOException;
 import java.lang.reflect.Modifier;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -43,15 +42,6 @@ final class TransientContentCheck extends BeanSerializerModifier {
     protected String _buildMessage() {
       return getOriginalMessage();
     }
-
-    String pathAndReason() {
-      StringBuilder text = new StringBuilder();
-      for (Reference step : getPath()) {
-        boolean isField = step.getFieldName() != null && !(step.getFrom() instanceof Map);
-        text.append(isField ? "." + step.getFieldName() : "[*]");
-      }
-      return text + ": " + getOriginalMessage();
-    }
   }
 
   static SimpleModule module() {
@@ -67,7 +57,7 @@ final class TransientContentCheck extends BeanSerializerModifier {
     return writesFields && hidesContent(bean) ? new Refuser() : writer;
   }
 
-  private static boolean hidesContent(BeanDescription bean) {
+  static boolean hidesContent(BeanDescription bean) {
     List<Class<?>> classes = Stream.<Class<?>>iterate(
             bean.getBeanClass(),
             type -> type != null && !JdkValues.isOfJdk(type),
@@ -81,9 +71,7 @@ final class TransientContentCheck extends BeanSerializerModifier {
         .filter(BeanPropertyDefinition::couldSerialize)
         .map(BeanPropertyDefinition::getInternalName)
         .toList();
-    return classes.stream()
-        .flatMap(type -> Stream.of(type.getDeclaredFields()))
-        .filter(field -> !Modifier.isStatic(field.getModifiers()) && !field.isSynthetic())
+    return Reflection.instanceFields(bean.getBeanClass()).stream()
         .filter(field -> Modifier.isTransient(field.getModifiers()))
         .anyMatch(field -> !stored.contains(field.getName()));
   }

@@ -30,8 +30,28 @@ final class TypeRules {
 
   TypeRules(ObjectMapper mapper) {
     this.mapper = mapper;
-    reading = ((DefaultDeserializationContext) mapper.getDeserializationContext())
+    reading = contextOf(mapper);
+  }
+
+  private static DeserializationContext contextOf(ObjectMapper mapper) {
+    return ((DefaultDeserializationContext) mapper.getDeserializationContext())
         .createDummyInstance(mapper.getDeserializationConfig());
+  }
+
+  /**
+   * Returns Jackson's ways to create an object.
+   *
+   * @throws IllegalArgumentException if its annotations contradict each other
+   */
+  static ValueInstantiator instantiatorOf(ObjectMapper mapper, JavaType type) {
+    DeserializationContext reading = contextOf(mapper);
+    try {
+      return reading
+          .getFactory()
+          .findValueInstantiator(reading, reading.getConfig().introspect(type));
+    } catch (JsonMappingException e) {
+      throw new IllegalArgumentException(e.getOriginalMessage(), e);
+    }
   }
 
   @Nullable
@@ -51,7 +71,7 @@ final class TypeRules {
         : null;
   }
 
-  static boolean isSorted(JavaType type) {
+  private static boolean isSorted(JavaType type) {
     return Stream.of(SortedMap.class, SortedSet.class, PriorityQueue.class)
         .anyMatch(type::isTypeOrSubTypeOf);
   }
@@ -97,14 +117,7 @@ final class TypeRules {
       return nameOf(type) + " is an inner class. Declare it static, and give it a constructor"
           + " without parameters.";
     }
-    ValueInstantiator creators;
-    try {
-      creators = reading
-          .getFactory()
-          .findValueInstantiator(reading, reading.getConfig().introspect(type));
-    } catch (JsonMappingException e) {
-      return e.getOriginalMessage();
-    }
+    ValueInstantiator creators = instantiatorOf(mapper, type);
     if (type.isAbstract() && !creators.canInstantiate()) {
       return nameOf(type)
           + " is abstract, so JSON cannot tell its classes apart. Declare it sealed,"

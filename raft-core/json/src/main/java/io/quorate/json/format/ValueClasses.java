@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.json.format;
 
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.quorate.json.format.bytecode.ClassFile;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -26,6 +29,35 @@ final class ValueClasses {
 
   static boolean isValue(Class<?> type) {
     return VALUES.get(type);
+  }
+
+  /** Returns whether nothing can change in any value of a type, at any depth. */
+  static boolean isImmutable(JavaType type) {
+    return isImmutable(type, new HashSet<>());
+  }
+
+  private static boolean isImmutable(JavaType type, Set<Class<?>> enclosing) {
+    Class<?> raw = type.getRawClass();
+    if (raw.isPrimitive() || raw.isEnum() || JdkValues.isImmutable(raw)) {
+      return true;
+    } else if (raw == Optional.class) {
+      return isImmutable(type.containedTypeOrUnknown(0), enclosing);
+    } else if (!enclosing.add(raw)) {
+      return !type.hasGenericTypes(); // Other type arguments could be mutable.
+    }
+    TypeFactory types = TypeFactory.defaultInstance();
+    boolean isImmutable = raw.isRecord()
+        ? Stream.of(raw.getRecordComponents())
+            .allMatch(part -> isImmutable(
+                types.resolveMemberType(part.getGenericType(), type.getBindings()), enclosing))
+        : raw.isInterface()
+            && SealedTypes.isSealed(raw)
+            && Stream.of(raw.getPermittedSubclasses())
+                .allMatch(each -> isImmutable(types.constructType(each), enclosing));
+    if (type.hasGenericTypes()) {
+      enclosing.remove(raw);
+    }
+    return isImmutable;
   }
 
   /** Recognizes a data class by the methods that Kotlin's compiler gives it. */

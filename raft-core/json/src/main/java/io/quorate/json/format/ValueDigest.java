@@ -71,6 +71,7 @@ final class ValueDigest {
     }
     bytes += value instanceof UUID ? UUID_BYTES : value instanceof Temporal ? TIME_BYTES : 0;
     Layout layout = type.layoutOf(value);
+    layout.requireOpen();
     if (layout.hasIdentity && !enclosing.add(value)) {
       return STEP;
     }

@@ -1,15 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.json.format;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.AbstractTypeResolver;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.SerializationConfig;
-import com.fasterxml.jackson.databind.introspect.Annotated;
-import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
 import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
@@ -33,24 +30,6 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("serial")
 public final class Variants {
   private Variants() {}
-
-  /** Writes a boxed 0 or false also in a marked field. A release without that field ignores it. */
-  public static SimpleModule keepingBoxedValues() {
-    return new SimpleModule("boxed") {
-      @Override
-      public void setupModule(SetupContext context) {
-        context.insertAnnotationIntrospector(new NopAnnotationIntrospector() {
-          @Override
-          public JsonInclude.Value findPropertyInclusion(Annotated element) {
-            return DefaultValueFields.isOmitted(element)
-                    && DefaultValueFields.isBox(element.getRawType())
-                ? JsonInclude.Value.empty().withValueInclusion(JsonInclude.Include.NON_NULL)
-                : JsonInclude.Value.empty();
-          }
-        });
-      }
-    };
-  }
 
   /** Writes no field that a later version has added. */
   public static SimpleModule withoutFieldsAfter(int version) {

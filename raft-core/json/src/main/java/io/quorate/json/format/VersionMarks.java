@@ -26,7 +26,8 @@ public final class VersionMarks {
   /** A value's fields with a later mark are not searched. */
   private int latestField;
 
-  private final Set<String> boxes = new HashSet<>();
+  /** Whether an unused value counts if it must be written, such as a boxed 0. */
+  private boolean countsWritten;
 
   private VersionMarks() {}
 
@@ -48,6 +49,14 @@ public final class VersionMarks {
     return marks;
   }
 
+  static VersionMarks writtenBy(DeclaredType type, @Nullable Object value) {
+    VersionMarks marks = new VersionMarks();
+    marks.latestField = Integer.MAX_VALUE;
+    marks.countsWritten = true;
+    marks.visit(type, value);
+    return marks;
+  }
+
   /** Returns the highest mark, or 1 if there is none. */
   public int version() {
     return version;
@@ -58,11 +67,6 @@ public final class VersionMarks {
     return marked instanceof Field field
         ? field.getDeclaringClass().getSimpleName() + "." + field.getName()
         : marked instanceof Class<?> type ? type.getSimpleName() : "";
-  }
-
-  /** Returns the marked fields that are omitted, although they have a boxed 0 or false. */
-  public Set<String> omittedBoxes() {
-    return boxes;
   }
 
   static boolean isAfter(@Nullable Since since, int version) {
@@ -146,15 +150,13 @@ public final class VersionMarks {
     }
     for (Layout.Part part : layout.fields) {
       Object content = part.isBackReference() ? null : part.of(value);
-      Since since = part.field().getAnnotation(Since.class);
+      Since since = part.since();
       if (isAfter(since, latestField)) {
         continue;
-      } else if (since != null && !DefaultValueFields.isUnused(content)) {
-        note(part.field());
       } else if (since != null
-          && content != null
-          && DefaultValueFields.isBox(part.field().getType())) {
-        boxes.add(layout.type.getSimpleName() + "." + part.field().getName());
+          && (!DefaultValueFields.isUnused(content)
+              || (countsWritten && !layout.omits(value, part.field().getName())))) {
+        note(part.field());
       }
       visit(part.type(), content);
     }

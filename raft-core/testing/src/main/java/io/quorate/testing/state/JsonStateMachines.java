@@ -10,8 +10,7 @@ import java.util.Set;
  */
 public final class JsonStateMachines {
   private static final String TYPED = "io.quorate.json.TypedStateMachine";
-  private static final Set<String> NAMES =
-      Set.of(TYPED, "io.quorate.json.JsonStateMachine", "io.quorate.spring.JsonStateMachine");
+  private static final Set<String> NAMES = Set.of(TYPED, "io.quorate.json.JsonStateMachine");
 
   private JsonStateMachines() {}
 
