@@ -39,6 +39,9 @@ module io.quorate {
       io.quorate.testing;
   exports io.quorate.runtime.digest to
       io.quorate.json;
+  exports io.quorate.runtime.hook to
+      io.quorate.json,
+      io.quorate.testing;
   exports io.quorate.runtime.snapshot to
       quorate.cli;
   exports io.quorate.runtime.start to

@@ -5,7 +5,7 @@
  * compares the state after the next start.
  *
  * <p>Runs on the thread {@code apply}, but the writer runs on {@code digest-writer}. May use
- * {@code context} and {@code worker}.
+ * {@code context}, {@code hook} and {@code worker}.
  */
 @NullMarked
 package io.quorate.runtime.digest;
