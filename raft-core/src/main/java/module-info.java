@@ -41,6 +41,7 @@ module io.quorate {
       io.quorate.json;
   exports io.quorate.runtime.hook to
       io.quorate.json,
+      io.quorate.sqlite,
       io.quorate.testing;
   exports io.quorate.runtime.snapshot to
       quorate.cli;

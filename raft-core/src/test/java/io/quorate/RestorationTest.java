@@ -17,7 +17,10 @@ import io.quorate.model.Member;
 import io.quorate.model.NodeId;
 import io.quorate.model.RecoveredLog;
 import io.quorate.model.SnapshotMetadata;
+import io.quorate.runtime.snapshot.StoredSessions;
+import io.quorate.session.SessionTable;
 import io.quorate.spi.StoredSnapshot;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +54,10 @@ class RestorationTest {
   }
 
   private static void write(Path file, GroupId group) throws IOException {
-    Bytes content = Bytes.utf8("the state");
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    StoredSessions.write(new SessionTable().capture(), /* isLight= */ false, out);
+    out.write(Bytes.utf8("the state").toByteArray());
+    Bytes content = Bytes.wrap(out.toByteArray());
     CRC32C crc = new CRC32C();
     content.update(crc);
     TreeMap<NodeId, Member> details = new TreeMap<>(Map.of(C, new Member("old:1", 8, 5)));

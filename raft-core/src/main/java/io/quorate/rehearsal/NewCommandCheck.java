@@ -82,7 +82,7 @@ final class NewCommandCheck {
       results.note("No sample of a new command was given, so the " + guard + " for new"
           + " commands was not tested.");
     }
-    place = new Place(place.index(), place.term(), latest);
+    place = place.withVersion(latest);
     for (Sample sample : refused) {
       if (!play(sample).next().get(0).hasFailed()) {
         continue;
@@ -175,7 +175,7 @@ final class NewCommandCheck {
   }
 
   private LoggedCommand append(Bytes command) {
-    place = new Place(place.index() + 1, Math.max(1, place.term()), place.version());
+    place = place.next();
     return new LoggedCommand(place, releasePair.time(), command);
   }
 

@@ -253,7 +253,7 @@ final class ReleasePair {
   }
 
   private static String textOf(LoggedCommand command) {
-    return Printable.of(command.bytes().toUtf8());
+    return command.reachesApply() ? Printable.of(command.bytes().toUtf8()) : "";
   }
 
   /** Returns the problem for a release that can answer no more questions. */

@@ -37,9 +37,14 @@ final class TimerDivergenceCheck {
     if (states.now() == Likeness.DIFFERENT) {
       return difference;
     }
-    LoggedCommand entry = releasePair.read(index).get(0);
-    ReleasePair.Played played = releasePair.play(
-        List.of(LoggedCommand.timeOnly(entry.place(), entry.time())), new boolean[1]);
+    List<LoggedCommand> times = releasePair.read(index).stream()
+        .map(entry ->
+            entry.reachesApply() ? LoggedCommand.timeOnly(entry.place(), entry.time()) : entry)
+        .toList();
+    if (times.isEmpty()) {
+      return difference;
+    }
+    ReleasePair.Played played = releasePair.play(times, new boolean[1]);
     boolean inOld = played.old().get(0).hasRunTimer();
     boolean inNew = played.next().get(0).hasRunTimer();
     if (!inOld && !inNew) {

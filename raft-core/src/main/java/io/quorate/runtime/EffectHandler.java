@@ -126,6 +126,7 @@ final class EffectHandler<C, R> {
       sender.update(coreHandle.id(), coreHandle.view());
       parts.announcer.onChange();
       observer.on(new NodeEvent.ConfigurationChanged(changed.configuration()));
+      parts.rules.onConfiguration(changed.configuration());
     } else if (effect instanceof Effect.ClusterKnown) {
       sender.update(coreHandle.id(), coreHandle.view());
       logIdentity();

@@ -91,7 +91,10 @@ final class NodeLoop<C, R> implements Workers.Handler<LoopTask> {
     next = Math.min(next, parts.catchUp.tick(now));
     next = Math.min(next, parts.service.tick(now));
     next = Math.min(next, parts.leaderServices.tick(now));
-    next = Math.min(next, automaticEntries.deadline(now));
+    next = Math.min(next, parts.rules.tick(now));
+    if (!parts.rules.holdsCommands()) {
+      next = Math.min(next, automaticEntries.deadline(now));
+    }
     next = Math.min(next, progress.deadline());
     parts.coalescing.afterFlush(now);
     return Math.min(next, drain.tick(now));
@@ -106,7 +109,9 @@ final class NodeLoop<C, R> implements Workers.Handler<LoopTask> {
     taskHandler.take(tasks, now);
     parts.admin.beforeFlush(now, toCore);
     parts.announcer.beforeFlush(now, toCore);
-    automaticEntries.beforeFlush(now, toCore);
+    if (!parts.rules.holdsCommands()) {
+      automaticEntries.beforeFlush(now, toCore);
+    }
     parts.coalescing.beforeFlush(now, toCore);
     progress.beforeFlush(now, toCore);
     // After a pause, the queue may hold a heartbeat, which proves that the leader was not silent.

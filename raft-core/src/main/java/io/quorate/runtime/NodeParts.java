@@ -45,6 +45,7 @@ import io.quorate.runtime.request.PendingRequest;
 import io.quorate.runtime.request.RefusedRequests;
 import io.quorate.runtime.request.RequestTracker;
 import io.quorate.runtime.request.TimeoutCounter;
+import io.quorate.runtime.rules.RulesSwitch;
 import io.quorate.runtime.service.LeaderServiceRegistry;
 import io.quorate.runtime.snapshot.SnapshotParts;
 import io.quorate.runtime.start.NodeSettings;
@@ -74,6 +75,7 @@ final class NodeParts<C, R> {
   final SnapshotParts snapshots;
   final DigestParts digests;
   final ApplyParts<C, R> apply;
+  final RulesSwitch rules;
   final CatchUpRead catchUp;
   final ServiceMonitor service;
   final NodeHealth health;
@@ -95,6 +97,7 @@ final class NodeParts<C, R> {
       CoreOptions options,
       RestoredState restored,
       StoredDigests stored,
+      RulesSwitch.Start rulesAtStart,
       RandomGenerator random) {
     Workers workers = server.workers;
     Transport transport = server.resources.transport();
@@ -157,6 +160,7 @@ final class NodeParts<C, R> {
         server.pings,
         meters.commands(),
         digests);
+    rules = new RulesSwitch(core, node, apply, server.pings, rulesAtStart);
     catchUp = new CatchUpRead(node, leaderMonitor, apply::onCaughtUp);
     TimeoutCounter timeouts = new TimeoutCounter(NodeParts::needsQuorum, server.health.timeouts());
     requests = new RequestTracker(callbacks, workers, timeouts);
@@ -193,7 +197,7 @@ final class NodeParts<C, R> {
         apply);
     leaseReads = new LeaseReads(node.applier(), loop);
     queuedReads = new QueuedReads(node, requests, apply::whenAnswered);
-    changes = new ChangeFeed(handle, server.log.loader(), apply::skipped);
+    changes = new ChangeFeed(handle, server.log.loader(), apply::skipped, apply::refused);
     admin = new AdminRouter(node, transport, callbacks, random.nextLong(1, Long.MAX_VALUE));
     announcer = new MemberInfoAnnouncer(
         node,

@@ -6,10 +6,14 @@ import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
 import io.quorate.client.BuiltInMachine;
 import io.quorate.core.api.CoreOptions;
+import io.quorate.model.Bytes;
 import io.quorate.model.Member;
 import io.quorate.runtime.apply.RestoredState;
 import io.quorate.runtime.context.FirstSnapshots;
+import io.quorate.runtime.context.NewLog;
 import io.quorate.runtime.digest.StoredDigests;
+import io.quorate.runtime.hook.StateMachineHooks;
+import io.quorate.runtime.rules.RulesSwitch;
 import io.quorate.runtime.start.NodeSettings;
 import io.quorate.runtime.start.StartMode;
 import io.quorate.runtime.start.StartObserver;
@@ -18,6 +22,7 @@ import io.quorate.runtime.storage.ServerResources;
 import io.quorate.runtime.worker.Durations;
 import io.quorate.runtime.worker.ThreadWorkers;
 import io.quorate.runtime.worker.Workers;
+import io.quorate.session.LogRules;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.SplittableRandom;
@@ -139,8 +144,13 @@ public final class NodeStarter {
       });
       // The core needs many random numbers, but they need not be secret.
       RandomGenerator timeouts = new SplittableRandom(random.nextLong());
+      RulesSwitch.Start rules = StateMachineHooks.hasRules(settings.stateMachine())
+          ? new RulesSwitch.Start(
+              LogRules.drawSecret(random),
+              NewLog.isIn(shared.resources.storage().facts(settings.group())))
+          : new RulesSwitch.Start(Bytes.EMPTY, /* isLogNew= */ false);
       NodeParts<C, R> parts =
-          new NodeParts<>(shared, settings, coreOptions, restored, digests, timeouts);
+          new NodeParts<>(shared, settings, coreOptions, restored, digests, rules, timeouts);
       NodeRuntime<C, R> runtime = new NodeRuntime<>(server, parts, observer);
       RaftNodeImpl<C, R> node = new RaftNodeImpl<>(runtime, settings.application());
       server.clients().serve(node.served());

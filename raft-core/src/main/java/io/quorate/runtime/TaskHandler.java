@@ -2,9 +2,11 @@
 package io.quorate.runtime;
 
 import io.quorate.RaftException;
+import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
 import io.quorate.core.api.Proposal;
 import io.quorate.core.api.ReadRequest;
+import io.quorate.core.api.Refusal;
 import io.quorate.core.api.WireSentinels;
 import io.quorate.message.AdminRequest;
 import io.quorate.message.AdminResponse;
@@ -79,7 +81,14 @@ final class TaskHandler<C, R> {
     for (LoopTask due : parts.refused.takeDue(now)) {
       begin(due, reads, now);
     }
+    parts.rules.beforeCommands(now, input -> driver.step(now, input));
     parts.proposals.order().release(parts.core, now, held -> mayBegin(held, now), toPropose);
+    if (!toPropose.isEmpty() && parts.rules.holdsCommands()) {
+      // Their senders try again soon, as they do during a transfer of the leadership.
+      parts.proposals.onRefused(
+          new Effect.ProposalsRefused(List.copyOf(toPropose), Refusal.TRANSFERRING));
+      toPropose.clear();
+    }
     if (!toPropose.isEmpty()) {
       automaticEntries.beforeCommands(input -> driver.step(now, input));
     }

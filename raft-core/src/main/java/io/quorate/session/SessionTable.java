@@ -17,9 +17,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All open sessions and idempotency keys, the terms of the last entries, and the commands that were
- * not applied. This is the part of the replicated state that tells which commands were applied
- * already (dissertation §6.3).
+ * All open sessions and idempotency keys, the rules of the log, the terms of the last entries, and
+ * the commands that were not applied. This is the part of the replicated state that tells which
+ * commands were applied already (dissertation §6.3).
  *
  * <p>The table applies the same entries as the state machine, and goes into the same snapshots.
  * Otherwise a server could have the effect of a command, but not know that it was applied, and
@@ -44,6 +44,9 @@ public final class SessionTable {
   /** The same format with a {@link KeyTable} at its end, once an entry has set its limits. */
   private static final byte FORMAT_WITH_KEYS = 4;
 
+  /** The first format, then the {@link LogRules}, the refusals, and perhaps a key table. */
+  private static final byte FORMAT_WITH_RULES = 5;
+
   private static final SessionDecision APPLY = new SessionDecision.Apply();
 
   /**
@@ -57,6 +60,8 @@ public final class SessionTable {
 
   private TermStarts terms = new TermStarts();
   private SkippedCommands skipped = SkippedCommands.NONE;
+  private RefusedCommands refused = RefusedCommands.NONE;
+  private LogRules rules = LogRules.PREVIEW_9;
   private long lastIndex;
 
   /** Null until an entry has set the limits of the keys. */
@@ -114,6 +119,10 @@ public final class SessionTable {
    * @throws IllegalArgumentException if the entry has another kind, or is not after the last one
    */
   public boolean extend(LogEntry entry) {
+    if (LogRules.isPart(entry)) {
+      pass(entry);
+      return true;
+    }
     KeyLimits limits = KeyLimits.in(entry.payload());
     if (limits == null) {
       return false;
@@ -139,6 +148,16 @@ public final class SessionTable {
       pass(entry);
     }
     return true;
+  }
+
+  /** Returns the rules for the entries that follow. */
+  public LogRules rules() {
+    return rules;
+  }
+
+  /** Gives the table of a backup the current rules, because a new cluster begins with it. */
+  public void beginCurrentRules(Bytes secret) {
+    rules = rules.isCurrent() ? rules : LogRules.current(secret);
   }
 
   /** Returns the limits of the idempotency keys, or null if no entry has set them. */
@@ -254,9 +273,22 @@ public final class SessionTable {
     return skipped;
   }
 
-  /** Forgets skipped commands up to this index, because the log does not contain them. */
+  /** Notes that the state machine has refused the last command, under the current rules. */
+  public void onRefused() {
+    refused = refused.with(lastIndex);
+  }
+
+  /** Returns the commands up to the last entry that the state machine has refused. */
+  public RefusedCommands refused() {
+    return refused;
+  }
+
+  /**
+   * Forgets skipped and refused commands up to this index, because the log does not contain them.
+   */
   public void forgetSkipped(long through) {
     skipped = skipped.after(through);
+    refused = refused.after(through);
   }
 
   /**
@@ -310,6 +342,7 @@ public final class SessionTable {
     }
     lastIndex = entry.index();
     terms.pass(entry.index(), entry.term());
+    rules = rules.after(entry);
     if (keys != null) {
       keys.expire(entry.time());
     }
@@ -329,6 +362,9 @@ public final class SessionTable {
     if (command.kind() == EntryKind.SESSION_COMMAND) {
       before.undo(command, usedBefore);
     }
+    before.rules = rules;
+    before.refused = refused;
+    before.keys = keys;
     byte[] head = before.sessionsToBytes(format());
     return keys != null && KeyedCommand.isIn(command)
         ? keys.captureBefore(head, command)
@@ -361,6 +397,9 @@ public final class SessionTable {
   }
 
   private byte format() {
+    if (!rules.isOfPreview9()) {
+      return FORMAT_WITH_RULES;
+    }
     return keys == null ? FORMAT : FORMAT_WITH_KEYS;
   }
 
@@ -369,11 +408,17 @@ public final class SessionTable {
     for (Session session : sessions.values()) {
       size += session.bytes();
     }
+    size += format == FORMAT_WITH_RULES ? rules.bytes() + refused.bytes() + 1 : 0;
     ByteBuffer buffer = ByteBuffer.allocate(Math.toIntExact(size));
     terms.writeTo(buffer.put(format));
     skipped.writeTo(buffer);
     buffer.putInt(sessions.size());
     sessions.values().forEach(session -> session.writeTo(buffer));
+    if (format == FORMAT_WITH_RULES) {
+      rules.writeTo(buffer);
+      refused.writeTo(buffer);
+      buffer.put((byte) (keys == null ? 0 : 1));
+    }
     return buffer.array();
   }
 
@@ -387,12 +432,18 @@ public final class SessionTable {
     SessionTable table = new SessionTable();
     try {
       byte format = buffer.get();
-      if (format != FORMAT && format != FORMAT_WITH_KEYS) {
+      if (format < FORMAT || format > FORMAT_WITH_RULES) {
         throw UnknownFormatException.of(
-            "the session table", Byte.toUnsignedInt(format), FORMAT_WITH_KEYS);
+            "the session table", Byte.toUnsignedInt(format), FORMAT_WITH_RULES);
       }
       table.read(buffer);
-      table.keys = format == FORMAT ? null : KeyTable.readFrom(buffer);
+      boolean hasKeys = format == FORMAT_WITH_KEYS;
+      if (format == FORMAT_WITH_RULES) {
+        table.rules = LogRules.readFrom(buffer);
+        table.refused = RefusedCommands.readFrom(buffer);
+        hasKeys = buffer.get() != 0;
+      }
+      table.keys = hasKeys ? KeyTable.readFrom(buffer) : null;
     } catch (BufferUnderflowException e) {
       throw new IllegalArgumentException("the sessions are incomplete", e);
     }

@@ -11,6 +11,7 @@ import io.quorate.rehearsal.driver.LoggedCommand;
 import io.quorate.rehearsal.driver.Place;
 import io.quorate.runtime.apply.SessionReplay;
 import io.quorate.session.KeyedCommand;
+import io.quorate.session.LogRules;
 import io.quorate.session.SessionTable;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -20,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The entries as the state machine sees them. It gets only the time of a duplicate, of a command
- * that counts as failed, and of an entry that is no command.
+ * that counts as failed, and of an entry that is no command. Of the entries that begin the current
+ * rules, it gets only the last one.
  */
 public final class CommandStream {
   private final @Nullable GroupLog log;
@@ -35,7 +37,7 @@ public final class CommandStream {
     this.suffix = suffix;
     this.sessions = SessionTable.fromBytes(origin.sessions());
     this.failed = log == null ? Set.of() : log.failedCommands();
-    this.place = ReplayStart.placeOf(origin.metadata());
+    this.place = origin.place();
     this.time = origin.metadata().time();
   }
 
@@ -43,7 +45,7 @@ public final class CommandStream {
   public Place place() {
     return suffix == null || place.index() < suffix.rise()
         ? place
-        : new Place(place.index(), place.term(), suffix.version());
+        : place.withVersion(suffix.version());
   }
 
   /** Returns the time of that entry, in milliseconds since 1970. */
@@ -64,7 +66,7 @@ public final class CommandStream {
     List<LoggedCommand> commands = new ArrayList<>();
     while (place.index() < through) {
       Bytes command = suffix.commands().get((int) (place.index() - suffix.logEnd()));
-      place = new Place(place.index() + 1, Math.max(1, place.term()), suffix.version());
+      place = place.next().withVersion(suffix.version());
       commands.add(new LoggedCommand(place, time, command));
     }
     return commands;
@@ -77,16 +79,21 @@ public final class CommandStream {
       int version = entry.kind() == EntryKind.CONFIGURATION
           ? Math.max(place.version(), ClusterConfiguration.fromBytes(payload).version())
           : place.version();
-      place = new Place(entry.index(), entry.term(), version);
+      boolean isApplied = SessionReplay.pass(sessions, entry, failed.contains(entry.index()));
+      LogRules rules = sessions.rules();
+      place = new Place(entry.index(), entry.term(), version, rules.secret());
       time = entry.time();
-      if (SessionReplay.pass(sessions, entry, failed.contains(entry.index()))) {
+      if (isApplied) {
         commands.add(new LoggedCommand(
             place,
             time,
             KeyedCommand.commandIn(entry),
             /* reachesApply= */ true,
             KeyedCommand.isIn(entry)));
-      } else {
+      } else if (rules.haveJustBegun()) {
+        commands.add(new LoggedCommand(
+            place, time, rules.state(), /* reachesApply= */ false, /* hasKey= */ false));
+      } else if (!LogRules.isPart(entry)) {
         commands.add(LoggedCommand.timeOnly(place, time));
       }
     }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.quorate.backup.Backup;
 import io.quorate.backup.BackupReader;
+import io.quorate.model.Bytes;
 import io.quorate.model.ClusterNumber;
 import io.quorate.model.GroupId;
 import io.quorate.model.SnapshotMetadata;
@@ -122,7 +123,7 @@ public final class History {
 
   /** Returns the place of the first state. */
   public Place start() {
-    return ReplayStart.placeOf(origin.metadata());
+    return origin.place();
   }
 
   /** Returns the first state, or null if it is empty. */
@@ -186,7 +187,7 @@ public final class History {
         : log.entries(from, through).stream()
             .filter(entry -> entry.kind().isCommand())
             .map(entry -> new LoggedCommand(
-                new Place(entry.index(), entry.term(), version()),
+                new Place(entry.index(), entry.term(), version(), Bytes.EMPTY),
                 entry.time(),
                 KeyedCommand.commandIn(entry)))
             .toList();

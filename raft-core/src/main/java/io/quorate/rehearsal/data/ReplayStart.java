@@ -24,6 +24,10 @@ import org.jspecify.annotations.Nullable;
  */
 record ReplayStart(
     SnapshotMetadata metadata, Bytes sessions, @Nullable StateFile state) {
+  Place place() {
+    return state == null ? placeOf(metadata, Bytes.EMPTY) : state.place();
+  }
+
   static ReplayStart empty(SnapshotMetadata base) {
     return new ReplayStart(base, new SessionTable().toBytes(), null);
   }
@@ -40,15 +44,16 @@ record ReplayStart(
         return null;
       }
       channel.position(0);
-      Bytes sessions = StoredSessions.read(in).toBytes();
+      SessionTable sessions = StoredSessions.read(in);
       SnapshotMetadata metadata = snapshot.metadata();
+      Place place = placeOf(metadata, sessions.rules().secret());
       return new ReplayStart(
-          metadata, sessions, new StateFile(file, channel.position(), placeOf(metadata)));
+          metadata, sessions.toBytes(), new StateFile(file, channel.position(), place));
     }
   }
 
-  static Place placeOf(SnapshotMetadata metadata) {
+  private static Place placeOf(SnapshotMetadata metadata, Bytes secret) {
     EntryId last = metadata.lastIncluded();
-    return new Place(last.index(), last.term(), metadata.configuration().version());
+    return new Place(last.index(), last.term(), metadata.configuration().version(), secret);
   }
 }

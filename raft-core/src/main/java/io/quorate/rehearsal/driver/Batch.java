@@ -85,6 +85,12 @@ final class Batch {
     pulse.beatAt(command.index());
     Thread.interrupted();
     try {
+      replica.followRules(command);
+    } catch (Throwable e) {
+      described.add("stops its server with " + Driver.describe(e));
+      return new Outcome(Outcome.Kind.BROKEN, 0);
+    }
+    try {
       replica.fireTimers(command);
     } catch (Throwable e) {
       described.add("stops its server in a timer with " + Driver.describe(e));

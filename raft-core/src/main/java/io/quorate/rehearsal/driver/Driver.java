@@ -64,7 +64,7 @@ public final class Driver {
   static final int MAX_CHARS = 2000;
 
   /** The state machine of {@code raft-json} that knows its codecs. */
-  private static final String TYPED = "io.quorate.json.TypedStateMachine";
+  static final String TYPED = "io.quorate.json.TypedStateMachine";
 
   private static final String SECOND_ATTEMPT = "rehearsal-large-stack";
   private static final int CLEANUP_MILLIS = 10_000;

@@ -9,6 +9,7 @@ import java.io.IOException;
 /**
  * An entry as the state machine sees it, with its time in milliseconds since 1970.
  *
+ * @param bytes the command, or the deflated state with which the current rules begin here
  * @param reachesApply false for any other entry, whose time can only fire timers
  * @param hasKey whether it was proposed with an idempotency key
  */

@@ -5,9 +5,11 @@ import static java.util.Objects.requireNonNull;
 
 import io.quorate.Entry;
 import io.quorate.StateMachine;
+import io.quorate.model.Bytes;
 import io.quorate.runtime.apply.Timers;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -16,6 +18,7 @@ import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.zip.InflaterInputStream;
 import org.jspecify.annotations.Nullable;
 
 /** One instance of the state machine, which gets its calls in the order that a server keeps. */
@@ -23,6 +26,7 @@ final class Replica {
   private static final @Nullable Class<?> POSITION = find("io.quorate.StatePosition");
   private static final @Nullable Class<?> DURABLE = find("io.quorate.DurableStateMachine");
   private static final @Nullable Class<?> TIMED = find("io.quorate.TimedStateMachine");
+  private static final @Nullable Class<?> HOOKS = find("io.quorate.runtime.hook.StateMachineHooks");
   private static final int BUFFER_BYTES = 1 << 16;
 
   private final StateMachine<Object, Object> machine;
@@ -41,6 +45,9 @@ final class Replica {
 
   private long timerCalls;
 
+  /** The secret of the rules that the state machine has. */
+  private Bytes secret = Bytes.EMPTY;
+
   Replica(MachineFactory factory, String cluster, Pulse pulse)
       throws IOException, ReflectiveOperationException {
     this.directory = Files.createTempDirectory(Path.of("").toAbsolutePath(), "state");
@@ -54,6 +61,30 @@ final class Replica {
       throw new IllegalArgumentException("a new state machine already contains the entries up to "
           + machine.lastApplied() + ". Name a constructor or a static method with one Path, which"
           + " keeps the state in that directory");
+    }
+    useRules(Bytes.EMPTY);
+  }
+
+  private void useRules(Bytes next) throws ReflectiveOperationException {
+    secret = next;
+    if (HOOKS != null) {
+      HOOKS.getMethod("useRulesOfLog", Object.class, Bytes.class).invoke(null, machine, next);
+    } else if (!next.isEmpty() && machine.getClass().getName().equals(Driver.TYPED)) {
+      throw new IllegalArgumentException("the group has the rules of a later release than preview"
+          + " 9, because it is new or its upgrade is finished. So there is no way back");
+    }
+  }
+
+  /** Begins the current rules if they begin at this entry. */
+  void followRules(LoggedCommand entry) throws IOException, ReflectiveOperationException {
+    if (!entry.place().secret().equals(secret)) {
+      useRules(entry.place().secret());
+      if (!entry.bytes().isEmpty()) {
+        restore(
+            new InflaterInputStream(new ByteArrayInputStream(entry.bytes().toByteArray())),
+            0,
+            entry.place());
+      }
     }
   }
 
@@ -164,8 +195,13 @@ final class Replica {
 
   void restore(Path file, long offset, Place place)
       throws IOException, ReflectiveOperationException {
-    try (InputStream in =
-        new BufferedInputStream(pulse.track(Files.newInputStream(file)), BUFFER_BYTES)) {
+    useRules(place.secret());
+    restore(Files.newInputStream(file), offset, place);
+  }
+
+  private void restore(InputStream content, long offset, Place place)
+      throws IOException, ReflectiveOperationException {
+    try (InputStream in = new BufferedInputStream(pulse.track(content), BUFFER_BYTES)) {
       in.skipNBytes(offset);
       if (POSITION == null) {
         machine.restore(in);

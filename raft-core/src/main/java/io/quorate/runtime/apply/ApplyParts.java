@@ -22,6 +22,7 @@ import io.quorate.runtime.request.CallbackExecutor;
 import io.quorate.runtime.snapshot.SnapshotParts;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.session.KeyTableCapacity;
+import io.quorate.session.RefusedCommands;
 import io.quorate.session.SkippedCommands;
 import io.quorate.text.Failures;
 import io.quorate.text.SafeLogger;
@@ -167,6 +168,16 @@ public final class ApplyParts<C, R> implements AutomaticEntries.Needs {
   /** Returns the commands that were not applied, at least up to {@link #appliedIndex}. */
   public SkippedCommands skipped() {
     return commands.skipped();
+  }
+
+  /** Returns the commands that were refused, at least up to {@link #appliedIndex}. */
+  public RefusedCommands refused() {
+    return commands.refused();
+  }
+
+  /** Returns whether the state is under the current rules. */
+  public boolean hasCurrentRules() {
+    return commands.hasCurrentRules();
   }
 
   /**

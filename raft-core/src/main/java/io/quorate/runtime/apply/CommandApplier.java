@@ -26,13 +26,16 @@ import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.durable.AppliedPositions;
 import io.quorate.runtime.durable.StateBatch;
 import io.quorate.runtime.feature.Extensions;
+import io.quorate.runtime.hook.StateMachineHooks;
 import io.quorate.runtime.proposal.PendingProposal;
+import io.quorate.runtime.snapshot.SnapshotContent;
 import io.quorate.runtime.worker.NodeFailure;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.session.CachedOutcome;
 import io.quorate.session.KeyLimits;
 import io.quorate.session.KeyTableCapacity;
 import io.quorate.session.KeyedCommand;
+import io.quorate.session.RefusedCommands;
 import io.quorate.session.SessionDecision;
 import io.quorate.session.SessionTable;
 import io.quorate.session.SkippedCommands;
@@ -69,6 +72,12 @@ final class CommandApplier<C, R> {
 
   /** Commands that were not applied. The loop of the group reads them after the index. */
   private volatile SkippedCommands skipped;
+
+  /** Commands that the state machine has refused, which the loop reads in the same way. */
+  private volatile RefusedCommands refusals;
+
+  /** The current rules hold. Any thread reads this. */
+  private volatile boolean hasCurrentRules;
 
   /** Limits of the idempotency keys, or null if none are set. Any thread reads them. */
   private volatile @Nullable KeyLimits keyLimits;
@@ -117,6 +126,8 @@ final class CommandApplier<C, R> {
     this.foundIndex = found.lastIndex();
     this.sessions = restored.sessions();
     this.skipped = sessions.skipped();
+    this.refusals = sessions.refused();
+    this.hasCurrentRules = sessions.rules().isCurrent();
     this.keyLimits = sessions.keyLimits();
     this.keyCapacity = sessions.keyCapacity();
     this.begunIndex = lastIndex;
@@ -137,6 +148,8 @@ final class CommandApplier<C, R> {
     timers.onChange();
     sessions = restored;
     skipped = restored.skipped();
+    refusals = restored.refused();
+    hasCurrentRules = restored.rules().isCurrent();
     keyLimits = restored.keyLimits();
     lastIndex = snapshot.lastIncluded().index();
     lastTerm = snapshot.lastIncluded().term();
@@ -253,6 +266,27 @@ final class CommandApplier<C, R> {
     pass(entry);
   }
 
+  /** Applies a part of the beginning of the current rules. The last one replaces the state. */
+  void applyPartOfRules(LogEntry entry, GroupId group) throws NodeFailure {
+    sessions.pass(entry);
+    if (sessions.rules().haveJustBegun()) {
+      begunIndex = entry.index();
+      try {
+        SnapshotContent.beginRules(
+            stateMachine,
+            sessions.rules(),
+            AppliedPositions.of(group, entry.id(), version.configuration()));
+      } catch (Throwable e) {
+        throw new NodeFailure("the current rules cannot begin at index " + entry.index(), e);
+      }
+      timers.onChange();
+      runTimers(entry);
+      hasCurrentRules = true;
+      loop.post(new LoopTask.Wake());
+    }
+    pass(entry);
+  }
+
   /** Answers a command that the state machine does not get. */
   private void skip(
       LogEntry entry, SessionDecision decision, @Nullable PendingProposal<C, R> proposal) {
@@ -306,6 +340,10 @@ final class CommandApplier<C, R> {
   private void run(LogEntry entry, @Nullable PendingProposal<C, R> proposal)
       throws CommandFailure, NodeFailure {
     R result = run(entry, proposal == null ? null : proposal.decoded());
+    if (hasCurrentRules && StateMachineHooks.isRefusal(stateMachine, result)) {
+      sessions.onRefused();
+      refusals = sessions.refused();
+    }
     if (keys != null && KeyedCommand.isIn(entry)) {
       Bytes outcome = encode(result, keys.results());
       if (outcome != null) {
@@ -525,6 +563,15 @@ final class CommandApplier<C, R> {
   /** Returns the commands that were not applied, at least up to {@link #appliedIndex}. */
   SkippedCommands skipped() {
     return skipped;
+  }
+
+  /** Returns the commands that were refused, at least up to {@link #appliedIndex}. */
+  RefusedCommands refused() {
+    return refusals;
+  }
+
+  boolean hasCurrentRules() {
+    return hasCurrentRules;
   }
 
   @Nullable

@@ -17,6 +17,7 @@ import io.quorate.runtime.durable.StateBatch;
 import io.quorate.runtime.metrics.CommandMeter;
 import io.quorate.runtime.proposal.PendingProposal;
 import io.quorate.runtime.worker.NodeFailure;
+import io.quorate.session.LogRules;
 import io.quorate.text.Failures;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -107,6 +108,10 @@ final class EntryApplier<C, R> {
       gate.guard(digests).beforeEntry(entry);
       PendingProposal<C, R> proposal = takeProposal(batch, entry.index());
       addToTransaction(entry, proposal);
+      if (LogRules.isPart(entry)) {
+        gate.guard(commands).applyPartOfRules(entry, node.core().id());
+        continue;
+      }
       commands.runTimers(entry);
       try {
         gate.guard(commands).applyOrLeaveOut(entry, batch.committed().leftOut(), proposal);

@@ -5,9 +5,9 @@
  * {@code StateCapture} captures and restores the state. {@code ApplyParts} builds them.
  *
  * <p>Runs on the thread {@code apply}. Before that starts, the thread that starts the node restores
- * the state. May use {@code digest}, {@code durable}, {@code feature}, {@code metrics},
- * {@code proposal}, {@code read}, {@code request}, {@code snapshot}, {@code trigger},
- * {@code context}, {@code network} and {@code worker}.
+ * the state. May use {@code hook}, {@code digest}, {@code durable}, {@code feature},
+ * {@code metrics}, {@code proposal}, {@code read}, {@code request}, {@code snapshot},
+ * {@code trigger}, {@code context}, {@code network} and {@code worker}.
  */
 @NullMarked
 package io.quorate.runtime.apply;

@@ -28,6 +28,9 @@ record Ping(long sentAt, long features) {
   /** The sender has version 5 of the protocol, which only Netty also tells in its handshake. */
   static final long VERSION_5 = 0x2_0000;
 
+  /** The sender has a group whose upgrade is not finished, so the cluster may still roll back. */
+  static final long UNFINISHED = 0x4_0000;
+
   /** Features of this release. */
   static final long OWN = REQUIRED | VERSION_5;
 

@@ -33,6 +33,10 @@ final class PingedMember {
 
   private long reportedAt;
   private volatile boolean hasVersion5;
+  private volatile boolean hasUnfinishedGroup;
+
+  /** A ping or an answer of any process has arrived. */
+  private volatile boolean isKnown;
 
   /** A ping or an answer of the present process has arrived. */
   private boolean hasReported;
@@ -61,6 +65,14 @@ final class PingedMember {
     return hasVersion5;
   }
 
+  boolean hasUnfinishedGroup() {
+    return hasUnfinishedGroup;
+  }
+
+  boolean isKnown() {
+    return isKnown;
+  }
+
   boolean isRefused() {
     return missing != 0;
   }
@@ -76,6 +88,8 @@ final class PingedMember {
   void onPing(Ping ping, long now) {
     missing = ping.missing();
     hasVersion5 = (ping.features() & Ping.VERSION_5) != 0;
+    hasUnfinishedGroup = (ping.features() & Ping.UNFINISHED) != 0;
+    isKnown = true;
     reportedAt = now;
     hasReported = true;
     roundsWithoutPing = 0;
@@ -92,6 +106,7 @@ final class PingedMember {
   void onProcessEnded(long now) {
     answer = new Answer(now, /* isRunning= */ false, answer.hasRun);
     missing = 0;
+    hasUnfinishedGroup = false;
     hasReported = false;
     roundsWithoutPing = 0;
   }
@@ -103,6 +118,7 @@ final class PingedMember {
   void endRound(long now) {
     if (now - reportedAt >= VALID_NANOS) {
       missing = 0;
+      hasUnfinishedGroup = false;
     }
     roundsWithoutPing =
         hasSpoken && !hasReported ? Math.min(roundsWithoutPing + 1, ROUNDS_WITHOUT_PING) : 0;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.hook;
 
+import io.quorate.StateMachine;
+import io.quorate.model.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,14 +10,32 @@ import org.jspecify.annotations.Nullable;
  * not be public in an exported type.
  */
 public abstract class StateMachineHooks {
-  /** Creates the base of a state machine, which has the current rules until it is told otherwise. */
+  /**
+   * Creates the base of a state machine, which has the current rules until it is told otherwise.
+   */
   protected StateMachineHooks() {}
 
   /**
-   * Sets the rules for the entries that follow. The state machine then has an empty state, so call
-   * this before the first entry, or directly before a restore.
+   * Returns whether the rules make a difference to this state machine. Only then does its group
+   * begin the current rules, and has an upgrade to finish.
+   */
+  protected boolean hasRules() {
+    return true;
+  }
+
+  /**
+   * Sets the rules for the entries that follow. A state in memory is then empty, so call this
+   * before the first entry, or directly before a restore. A {@code DurableStateMachine} keeps its
+   * state. It gets the call at each start, before each restore, and where the rules change, which
+   * can be within a batch.
    */
   protected void useRules(Rules rules) {}
+
+  /**
+   * Takes the group's 32 random bytes, directly before each {@code useRules(CURRENT)} of a server.
+   * They are equal on all servers, survive a backup, and must appear nowhere else.
+   */
+  protected void useSecret(Bytes secret) {}
 
   /**
    * Throws if a new command needs a later version than the cluster has. Any thread calls it, beside
@@ -23,14 +43,48 @@ public abstract class StateMachineHooks {
    */
   protected void requireVersion(Object command, int version) {}
 
-  /** Returns whether the last command, which has this result, was refused and has had no effect. */
+  /**
+   * Returns whether the last command, which has this result, was refused and has had no effect. A
+   * state on disk must return false, because a restart would not learn of its refusals again.
+   */
   protected boolean isRefusal(@Nullable Object result) {
     return false;
+  }
+
+  /** Returns whether the last command had changed the state before its refusal, for rehearsals. */
+  protected boolean hasTakenBack() {
+    return false;
+  }
+
+  /**
+   * Captures a state under the old rules, with a check that the current ones can restore it.
+   * Returns null if an ordinary snapshot will do.
+   */
+  protected StateMachine.@Nullable Capture snapshotForCurrentRules() {
+    return null;
   }
 
   /** Returns the {@code TypedProbe} of {@code raft-testing}, or null if there is none. */
   protected @Nullable Object testProbe() {
     return null;
+  }
+
+  /** Calls {@link #hasRules()} if a state machine has it. */
+  public static boolean hasRules(Object machine) {
+    return machine instanceof StateMachineHooks hooks && hooks.hasRules();
+  }
+
+  /**
+   * Gives a state machine the rules of a place in the log, which are the current ones if the log
+   * has a secret there. A rehearsal calls this method by its name.
+   */
+  public static void useRulesOfLog(Object machine, Bytes secret) {
+    if (machine instanceof StateMachineHooks hooks) {
+      if (!secret.isEmpty()) {
+        hooks.useSecret(secret);
+      }
+      hooks.useRules(secret.isEmpty() ? Rules.PREVIEW_9 : Rules.CURRENT);
+    }
   }
 
   /** Calls {@link #useRules(Rules)} if a state machine has it. */
@@ -50,6 +104,18 @@ public abstract class StateMachineHooks {
   /** Calls {@link #isRefusal(Object)} if a state machine has it. */
   public static boolean isRefusal(Object machine, @Nullable Object result) {
     return machine instanceof StateMachineHooks hooks && hooks.isRefusal(result);
+  }
+
+  /**
+   * Calls {@link #hasTakenBack()} if a state machine has it. A rehearsal calls this by its name.
+   */
+  public static boolean hasTakenBack(Object machine) {
+    return machine instanceof StateMachineHooks hooks && hooks.hasTakenBack();
+  }
+
+  /** Calls {@link #snapshotForCurrentRules()} if a state machine has it. */
+  public static StateMachine.@Nullable Capture snapshotForCurrentRules(Object machine) {
+    return machine instanceof StateMachineHooks hooks ? hooks.snapshotForCurrentRules() : null;
   }
 
   /** Calls {@link #testProbe()} if a state machine has it. */

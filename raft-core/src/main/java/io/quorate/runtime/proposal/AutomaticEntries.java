@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AutomaticEntries {
   /** An entry that has no caller. */
-  record Unasked(EntryKind kind, Bytes command) implements Proposal {}
+  public record Unasked(EntryKind kind, Bytes command) implements Proposal {}
 
   /** What the applied state needs. */
   public interface Needs {

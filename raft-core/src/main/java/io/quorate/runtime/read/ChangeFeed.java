@@ -9,6 +9,7 @@ import io.quorate.runtime.request.CleanupSchedule;
 import io.quorate.runtime.request.PendingRequest;
 import io.quorate.runtime.storage.EntryLoader;
 import io.quorate.runtime.worker.Workers;
+import io.quorate.session.RefusedCommands;
 import io.quorate.session.SkippedCommands;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 
 /**
@@ -31,6 +33,7 @@ public final class ChangeFeed {
   private final CoreHandle coreHandle;
   private final Workers.Worker<EntryLoader.Task> loader;
   private final Supplier<SkippedCommands> skipped;
+  private final Supplier<RefusedCommands> refused;
 
   /** Requests to answer next by their index, in the order of their arrival. */
   private final Map<Long, List<PendingFeedRead<?>>> ready = new LinkedHashMap<>();
@@ -57,7 +60,9 @@ public final class ChangeFeed {
   public ChangeFeed(
       CoreHandle coreHandle,
       Workers.Worker<EntryLoader.Task> loader,
-      Supplier<SkippedCommands> skipped) {
+      Supplier<SkippedCommands> skipped,
+      Supplier<RefusedCommands> refused) {
+    this.refused = refused;
     this.coreHandle = coreHandle;
     this.loader = loader;
     this.skipped = skipped;
@@ -112,7 +117,10 @@ public final class ChangeFeed {
     // A majority can commit an entry before this server has written it.
     long last = Math.min(applied, status.durableIndex());
     SkippedCommands left = skipped.get();
-    long first = Math.max(status.base().index(), left.forgottenUntil()) + 1;
+    RefusedCommands refusals = refused.get();
+    long forgotten = Math.max(left.forgottenUntil(), refusals.forgottenUntil());
+    long first = Math.max(status.base().index(), forgotten) + 1;
+    LongPredicate isLeftOut = index -> left.contains(index) || refusals.contains(index);
     Iterator<Map.Entry<Long, List<PendingFeedRead<?>>>> arrivals =
         ready.entrySet().iterator();
     while (!isReading && arrivals.hasNext()) {
@@ -129,7 +137,7 @@ public final class ChangeFeed {
         waiting.computeIfAbsent(from, index -> new ArrayList<>()).addAll(requests);
       } else if (!requests.isEmpty()) {
         isReading = loader.post(new ChangeFeedReader(
-            coreHandle, from, last, core.versionAt(from), left, requests, overdraft));
+            coreHandle, from, last, core.versionAt(from), isLeftOut, requests, overdraft));
       }
     }
   }

@@ -12,12 +12,12 @@ import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.storage.EntryLoader;
 import io.quorate.runtime.worker.NodeFailure;
 import io.quorate.session.KeyedCommand;
-import io.quorate.session.SkippedCommands;
 import io.quorate.spi.LogStorage;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
+import java.util.function.LongPredicate;
 
 /**
  * Reads applied commands from the log, and answers requests of {@link ChangeFeed} with them.
@@ -25,7 +25,7 @@ import java.util.concurrent.Semaphore;
  * @param from index of the first entry
  * @param last index of the last entry that the state machine has applied
  * @param version version of the commands at the first entry
- * @param skipped commands up to the last entry that were not applied
+ * @param isLeftOut tells the commands up to the last entry that were not applied, or were refused
  * @param requests requests from this index on
  * @param overdraft permit for an answer to exceed the budget of its request
  */
@@ -34,7 +34,7 @@ public record ChangeFeedReader(
     long from,
     long last,
     int version,
-    SkippedCommands skipped,
+    LongPredicate isLeftOut,
     List<PendingFeedRead<?>> requests,
     Semaphore overdraft)
     implements EntryLoader.Task {
@@ -95,7 +95,7 @@ public record ChangeFeedReader(
     for (LogEntry entry : entries) {
       if (entry.kind() == EntryKind.CONFIGURATION) {
         current = ClusterConfiguration.fromBytes(entry.payload()).version();
-      } else if (entry.kind().isCommand() && !skipped.contains(entry.index())) {
+      } else if (entry.kind().isCommand() && !isLeftOut.test(entry.index())) {
         commands.add(new Entry<>(
             entry.index(),
             entry.term(),

@@ -4,20 +4,25 @@ package io.quorate.runtime.snapshot;
 import io.quorate.DurableStateMachine;
 import io.quorate.StateMachine;
 import io.quorate.StatePosition;
+import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.runtime.durable.AppliedPositions;
 import io.quorate.runtime.durable.StateBatch;
+import io.quorate.runtime.hook.StateMachineHooks;
 import io.quorate.runtime.worker.LargeStack;
+import io.quorate.session.LogRules;
 import io.quorate.session.SessionTable;
 import io.quorate.spi.SnapshotStore;
 import io.quorate.spi.StoredSnapshot;
 import io.quorate.text.Failures;
 import io.quorate.text.FileDescriptors;
 import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.zip.InflaterInputStream;
 
 /** Reads the stored snapshots of one group. */
 public record SnapshotContent(SnapshotStore store, GroupId group) {
@@ -48,6 +53,7 @@ public record SnapshotContent(SnapshotStore store, GroupId group) {
       try (InputStream content = open(snapshot, /* needsState= */ true)) {
         SessionTable stored = StoredSessions.read(content);
         SnapshotInput in = new SnapshotInput(content);
+        StateMachineHooks.useRulesOfLog(stateMachine, stored.rules().secret());
         stateMachine.restore(in, position);
         in.finish();
         return stored;
@@ -66,6 +72,23 @@ public record SnapshotContent(SnapshotStore store, GroupId group) {
       }
     }
     return sessions;
+  }
+
+  /** Lets a state machine begin the current rules, with the state that the log has for that. */
+  public static void beginRules(
+      StateMachine<?, ?> stateMachine, LogRules rules, StatePosition position) throws IOException {
+    Bytes state = rules.state();
+    LargeStack.Read<Boolean> read = () -> {
+      StateMachineHooks.useRulesOfLog(stateMachine, rules.secret());
+      if (!state.isEmpty()) {
+        try (InputStream in = new BufferedInputStream(
+            new InflaterInputStream(new ByteArrayInputStream(state.toByteArray())), 1 << 16)) {
+          stateMachine.restore(in, position);
+        }
+      }
+      return true;
+    };
+    LargeStack.repeatOnOverflow(read);
   }
 
   private InputStream open(SnapshotMetadata snapshot, boolean needsState) throws IOException {

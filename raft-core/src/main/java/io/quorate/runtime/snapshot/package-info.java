@@ -9,8 +9,8 @@
  *
  * <p>Runs on the threads {@code snapshot-writer} and {@code snapshot-streams}. A backup to a local
  * file has its own thread. Any thread may call {@code Compaction} and {@code BackupSource}. May use
- * {@code pace}, {@code storage}, {@code backpressure}, {@code durable}, {@code metrics},
- * {@code request}, {@code context}, {@code network} and {@code worker}.
+ * {@code hook}, {@code pace}, {@code storage}, {@code backpressure}, {@code durable},
+ * {@code metrics}, {@code request}, {@code context}, {@code network} and {@code worker}.
  */
 @NullMarked
 package io.quorate.runtime.snapshot;

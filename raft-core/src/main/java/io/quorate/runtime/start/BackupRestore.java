@@ -14,6 +14,7 @@ import io.quorate.model.HardState;
 import io.quorate.model.Member;
 import io.quorate.model.NodeId;
 import io.quorate.model.SnapshotMetadata;
+import io.quorate.session.LogRules;
 import io.quorate.spi.LogStorage;
 import io.quorate.spi.LogWrite;
 import io.quorate.spi.SnapshotSink;
@@ -46,7 +47,7 @@ public final class BackupRestore {
   /**
    * Creates an object that has written nothing yet.
    *
-   * @param random source of the id of the disk and the number of the new cluster
+   * @param random source of the id of the disk, and of the new cluster's number and secret
    */
   public BackupRestore(
       LogStorage log,
@@ -91,7 +92,9 @@ public final class BackupRestore {
     SnapshotMetadata begin = new SnapshotMetadata(last, configuration, last.index());
     long time = backup.snapshot().metadata().time();
     try (SnapshotSink sink = snapshots.create(backup.group(), begin.at(time))) {
-      reader.copyTo(sink);
+      RulesOfBackup content = new RulesOfBackup(sink, LogRules.drawSecret(random));
+      reader.copyTo(content);
+      content.requireConverted();
       sink.publish();
     }
     // The old cluster has entered later terms after the backup, and so has an earlier restore.

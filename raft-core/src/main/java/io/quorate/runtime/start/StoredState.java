@@ -8,6 +8,7 @@ import io.quorate.StateMachine;
 import io.quorate.TimedStateMachine;
 import io.quorate.core.api.InitialState;
 import io.quorate.core.log.FailedCommandList;
+import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;
 import io.quorate.model.DiskOrigin;
@@ -21,7 +22,9 @@ import io.quorate.runtime.apply.RestoredState;
 import io.quorate.runtime.apply.ResultCache;
 import io.quorate.runtime.apply.SessionReplay;
 import io.quorate.runtime.context.FailedBatch;
+import io.quorate.runtime.context.NewLog;
 import io.quorate.runtime.feature.Extensions;
+import io.quorate.runtime.hook.StateMachineHooks;
 import io.quorate.runtime.snapshot.SnapshotContent;
 import io.quorate.runtime.storage.ServerResources;
 import io.quorate.runtime.storage.SharedLog;
@@ -166,7 +169,9 @@ public final class StoredState {
     long drawn = random.nextLong(DiskOrigin.MIN_DRAWN, Long.MAX_VALUE);
     HardState hardState = HardState.ofNewDisk(origin.diskId(drawn));
     SnapshotMetadata base = SnapshotMetadata.bootstrap(configuration);
-    sharedLog.writeAtStart(new LogWrite(group, hardState, base, 0, List.of()));
+    sharedLog.writeAtStart(
+        new LogWrite(group, hardState, base, 0, List.of()),
+        StateMachineHooks.hasRules(settings.stateMachine()) ? NewLog.FACTS : Bytes.EMPTY);
     return new RecoveredLog(hardState, base, 0, List.of(), List.of());
   }
 
@@ -206,6 +211,7 @@ public final class StoredState {
     long from = (newest == null ? log.base() : newest).lastIncluded().index();
     SessionTable sessions;
     long weight = 0;
+    boolean isRestored = false;
     if (newest != null && from > lastApplied) {
       // With timers, every entry can change the state.
       sessions = lastApplied > 0 && !isTimed ? sessionsIn(newest) : null;
@@ -216,6 +222,7 @@ public final class StoredState {
         }
         AppliedVersion.require(settings.stateMachine().version(), newest.configuration());
         sessions = restoreSnapshot(newest);
+        isRestored = true;
       } else if (position != null) {
         position.advanceTo(newest);
       }
@@ -226,6 +233,9 @@ public final class StoredState {
       long last = Math.min(lastApplied, log.lastIndex());
       List<Long> failed = log.hardState().leftOut();
       weight = SessionReplay.replay(sessions, storage, group, from + 1, last, failed);
+    }
+    if (!isRestored) {
+      StateMachineHooks.useRulesOfLog(settings.stateMachine(), sessions.rules().secret());
     }
     sessions.keepSpareResponsesIn(results::newShare);
     InitialState start = new InitialState(
@@ -355,7 +365,7 @@ public final class StoredState {
     if (hardState.equals(log.hardState())) {
       return log;
     }
-    sharedLog.writeAtStart(new LogWrite(group, hardState, null, 0, List.of()));
+    sharedLog.writeAtStart(new LogWrite(group, hardState, null, 0, List.of()), Bytes.EMPTY);
     return new RecoveredLog(
         hardState, log.base(), log.lastIndex(), log.termStarts(), log.controlEntries());
   }

@@ -13,7 +13,6 @@ import io.quorate.compatibility.typed.NotesClient;
 import io.quorate.compatibility.typed.NotesServer;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,13 +28,6 @@ class MixedTypedTest {
   void anUpgradeAndARollback() throws Exception {
     Path classes = compile(Jars.lastRelease());
     thereAndBack(Jars.lastRelease().with(classes), Jars.today().with(classes));
-  }
-
-  @Test
-  @Tag("nightly")
-  void aServiceThatTodaysCodeHasCreatedGoesBackToo() throws Exception {
-    Path classes = compile(Jars.lastRelease());
-    thereAndBack(Jars.today().with(classes), Jars.lastRelease().with(classes));
   }
 
   private Path compile(Jars release) throws IOException {

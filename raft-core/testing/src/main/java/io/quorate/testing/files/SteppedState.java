@@ -16,7 +16,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A user's state machine that tells its {@link CrashingFiles} of each step. */
-public sealed class SteppedState<C, R, S> implements DurableStateMachine<C, R> {
+public sealed class SteppedState<C, R, S> extends WrappedHooks
+    implements DurableStateMachine<C, R> {
   /** The form for a state machine with timers, which a node treats differently at its start. */
   private static final class Timed<C, R, S> extends SteppedState<C, R, S>
       implements TimedStateMachine<C, R> {
@@ -60,6 +61,11 @@ public sealed class SteppedState<C, R, S> implements DurableStateMachine<C, R> {
   /** Returns the user's object. */
   public S machine() {
     return machine;
+  }
+
+  @Override
+  protected Object wrapped() {
+    return calls;
   }
 
   @Override

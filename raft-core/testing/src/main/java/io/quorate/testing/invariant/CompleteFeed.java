@@ -10,8 +10,8 @@ import java.util.function.LongPredicate;
 import java.util.function.ToLongFunction;
 
 /**
- * The change feed of each server contains exactly the applied commands, in the order of the log.
- * Only a command that counts as failed may be missing.
+ * The change feed of each server contains exactly the applied commands that were not refused, in
+ * the order of the log. Only a command that counts as failed may be missing.
  */
 public final class CompleteFeed {
   /** Numbers of the commands that some state machine has applied, by their indexes. */
@@ -23,6 +23,11 @@ public final class CompleteFeed {
   /** Records that a state machine has applied the command with this number. */
   public void applied(long index, long command) {
     applied.put(index, command);
+  }
+
+  /** Records that this command was refused, so that no feed may have it. */
+  public void refused(long index) {
+    applied.remove(index);
   }
 
   /**

@@ -6,6 +6,7 @@ import static io.quorate.StateMachine.NO_DIGEST;
 import io.quorate.Entry;
 import io.quorate.model.LogEntry;
 import io.quorate.model.NodeId;
+import io.quorate.session.LogRules;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -55,6 +56,11 @@ public final class TimerFirings {
   private final Map<Step, State> states = new HashMap<>();
   private long firings;
 
+  /**
+   * Index at which a new group has begun its rules with an empty state, whose timers are due again.
+   */
+  private long rulesIndex;
+
   /** Returns the number of calls of {@code onTime} on all servers. */
   public long firings() {
     return firings;
@@ -63,6 +69,7 @@ public final class TimerFirings {
   /** Records a committed entry before any state machine gets it. */
   public void committed(LogEntry entry) {
     times.put(entry.index(), entry.time());
+    rulesIndex = LogRules.isPart(entry) ? entry.index() : rulesIndex;
   }
 
   /** Checks a call of {@code onTime} for a state with this last command and this deadline. */
@@ -76,7 +83,7 @@ public final class TimerFirings {
       Instant time = Instant.ofEpochMilli(entry.getValue());
       if (time.equals(now)) {
         return;
-      } else if (!time.isBefore(deadline)) {
+      } else if (!time.isBefore(deadline) && entry.getKey() >= rulesIndex) {
         throw new InvariantViolation(
             Property.TIMERS,
             call + ", but the deadline " + deadline + " was due at entry " + entry.getKey() + " of "

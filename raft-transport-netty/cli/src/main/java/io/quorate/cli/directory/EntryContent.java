@@ -9,6 +9,7 @@ import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;
 import io.quorate.session.KeyLimits;
 import io.quorate.session.KeyedCommand;
+import io.quorate.session.LogRules;
 import io.quorate.session.SessionCommand;
 import io.quorate.text.Printable;
 import java.io.IOException;
@@ -47,7 +48,7 @@ final class EntryContent {
             ? ofBytes(payload)
             : ofBytes(KeyedCommand.commandIn(entry));
       case COMMAND -> ofBytes(KeyedCommand.commandIn(entry));
-      case EXTENSION -> ofExtension(payload);
+      case EXTENSION -> LogRules.isPart(entry) ? LogRules.describe(entry) : ofExtension(payload);
       case OPEN_SESSION, NO_OP -> ofBytes(payload);
     };
   }

@@ -12,6 +12,7 @@ import io.quorate.TimedStateMachine;
 import io.quorate.model.Bytes;
 import io.quorate.runtime.storage.SeekableCapture;
 import io.quorate.testing.files.CrashingFiles;
+import io.quorate.testing.files.WrappedHooks;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
 import io.quorate.testing.simulation.run.Run;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The database is a user's real one, or this class imitates one with the snapshots of a state in
  * memory.
  */
-public sealed class ObservedDatabase<C, R, S extends StateMachine<C, R>>
+public sealed class ObservedDatabase<C, R, S extends StateMachine<C, R>> extends WrappedHooks
     implements DurableStateMachine<NumberedCommand<C>, R> {
   /**
    * A commit. Its bytes are the facts of the {@link ObservedMachine}, and the state unless a real
@@ -168,6 +169,12 @@ public sealed class ObservedDatabase<C, R, S extends StateMachine<C, R>>
     }
     require(found != null, "has the position " + position + " after a crash");
     return found == null ? files.last() : found;
+  }
+
+  /** An imitated database has its state in memory, which a change of the rules would empty. */
+  @Override
+  protected @Nullable Object wrapped() {
+    return real == null ? null : real.state;
   }
 
   @Override

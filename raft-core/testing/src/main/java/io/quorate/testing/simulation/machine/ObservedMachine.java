@@ -7,8 +7,10 @@ import io.quorate.StatePosition;
 import io.quorate.TimedStateMachine;
 import io.quorate.model.EntryId;
 import io.quorate.model.NodeId;
+import io.quorate.runtime.hook.Rules;
 import io.quorate.testing.DurableWorkload;
 import io.quorate.testing.Workload;
+import io.quorate.testing.files.WrappedHooks;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
 import io.quorate.testing.simulation.oracle.FirstViolation;
@@ -32,7 +34,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The state machine under test on one server. It reports every step to the oracle. */
-public sealed class ObservedMachine<C, R, S extends StateMachine<C, R>>
+public sealed class ObservedMachine<C, R, S extends StateMachine<C, R>> extends WrappedHooks
     implements StateMachine<NumberedCommand<C>, R> {
   /** The form for a state machine with timers, which a node treats differently at its start. */
   private static final class Timed<C, R, S extends StateMachine<C, R>>
@@ -78,6 +80,7 @@ public sealed class ObservedMachine<C, R, S extends StateMachine<C, R>>
 
   private int fingerprint;
   private boolean needsUpgrade;
+  private boolean hasOldRules;
 
   /**
    * Creates the state machine of a server.
@@ -144,6 +147,26 @@ public sealed class ObservedMachine<C, R, S extends StateMachine<C, R>>
   }
 
   @Override
+  protected @Nullable Object wrapped() {
+    return durable ? null : machine;
+  }
+
+  @Override
+  protected void useRules(Rules rules) {
+    super.useRules(rules);
+    hasOldRules = rules != Rules.CURRENT && hasRules();
+  }
+
+  @Override
+  protected boolean isRefusal(@Nullable Object result) {
+    boolean isRefused = super.isRefusal(result);
+    if (isRefused) {
+      oracle.feed().refused(applied);
+    }
+    return isRefused;
+  }
+
+  @Override
   public long lastApplied() {
     return durable ? applied : NOT_DURABLE;
   }
@@ -196,6 +219,12 @@ public sealed class ObservedMachine<C, R, S extends StateMachine<C, R>>
     NumberedCommand<C> command = entry.command();
     violations.check(
         () -> oracle.versions().applied(server, entry.index(), entry.version(), version()));
+    if (hasOldRules) {
+      violations.report(new InvariantViolation(
+          Property.STATE_MACHINE_SAFETY,
+          server + " applies entry " + entry.index()
+              + " of a new group by the rules of preview 9"));
+    }
     timers.beforeCommand(entry);
     boolean isAtRisk = database.tries(entry.index());
     useDatabase(entry.index());

@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * The switch from the rules of preview 9 to the current ones. {@code RulesSwitch} lets a leader
+ * append the entries that begin them, in a new group or at the end of an upgrade.
+ *
+ * <p>Runs on the loop. May use {@code apply}, {@code feature}, {@code proposal}, {@code context}
+ * and {@code worker}.
+ */
+@NullMarked
+package io.quorate.runtime.rules;
+
+import org.jspecify.annotations.NullMarked;
