@@ -135,6 +135,11 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.job }}, {{ $labels.node }}: a member's release, log or transport does not work with this server: see the server's log"}
+      - alert: QuorateUpgradeUnfinished
+        expr: raft_findings{kind="upgrade-unfinished"} > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.job }}, {{ $labels.node }}: commands still follow the rules of preview 9: run quorate finish-upgrade once you will not roll back"}
       - alert: QuorateStateDiffers
         expr: raft_findings{kind="state-differs"} > 0
         labels: {severity: critical}

@@ -32,6 +32,7 @@ tests:
       - {series: 'raft_findings{job="too-many-clients", kind="too-many-clients"}', values: 1x20}
       - {series: 'raft_findings{job="keys-low", kind="keys-low"}', values: 1x20}
       - {series: 'raft_findings{job="incompatible", kind="incompatible"}', values: 1x20}
+      - {series: 'raft_findings{job="upgrade-unfinished", kind="upgrade-unfinished"}', values: 1x20}
       - {series: 'raft_findings{job="state-differs", kind="state-differs"}', values: 1x20}
       - {series: 'raft_findings{job="stopped", kind="stopped"}', values: 1x20}
       - {series: 'raft_findings{job="removed", kind="removed"}', values: 1x20}
@@ -67,6 +68,7 @@ tests:
           - {labels: '{job="too-many-clients", alertname="QuorateTooManyClients"}', value: 1}
           - {labels: '{job="keys-low", alertname="QuorateKeysLow"}', value: 1}
           - {labels: '{job="incompatible", alertname="QuorateIncompatible"}', value: 1}
+          - {labels: '{job="upgrade-unfinished", alertname="QuorateUpgradeUnfinished"}', value: 1}
           - {labels: '{job="state-differs", alertname="QuorateStateDiffers"}', value: 1}
           - {labels: '{job="stopped", alertname="QuorateStopped"}', value: 1}
           - {labels: '{job="removed", alertname="QuorateRemoved"}', value: 1}

@@ -3,6 +3,7 @@ package io.quorate.message;
 
 import io.quorate.message.AdminRequest.Announce;
 import io.quorate.message.AdminRequest.ChangeMembers;
+import io.quorate.message.AdminRequest.FinishUpgrade;
 import io.quorate.message.AdminRequest.Operation;
 import io.quorate.message.AdminRequest.TransferLeadership;
 import io.quorate.message.AdminResponse.Changed;
@@ -35,6 +36,7 @@ final class AdminFormat {
   private static final byte CHANGE = 1;
   private static final byte TRANSFER = 2;
   private static final byte ANNOUNCE = 3;
+  private static final byte FINISH_UPGRADE = 4;
   private static final byte UNDER_WAY = 1;
   private static final byte CHANGED = 2;
   private static final byte REFUSED = 3;
@@ -49,6 +51,8 @@ final class AdminFormat {
       out.putByte(TRANSFER).putNode(transfer.target());
     } else if (operation instanceof Announce announce) {
       writeAnnouncement(out.putByte(ANNOUNCE), announce.announcement());
+    } else if (operation instanceof FinishUpgrade) {
+      out.putByte(FINISH_UPGRADE);
     } else {
       throw new IllegalStateException("unhandled operation: " + operation);
     }
@@ -61,6 +65,7 @@ final class AdminFormat {
     Operation operation = switch (type) {
       case CHANGE -> new ChangeMembers(readChange(in));
       case TRANSFER -> new TransferLeadership(in.getNodeOrNull());
+      case FINISH_UPGRADE -> new FinishUpgrade();
       case ANNOUNCE -> new Announce(readAnnouncement(in));
       default ->
         throw new IllegalArgumentException(

@@ -58,6 +58,11 @@ record RehearsalRun(ReleasePair releasePair, Results results, Plan plan) {
       }
       List<Bytes> samples = compare();
       if (results.problems().isEmpty()
+          && releasePair.next.traits().hasRules()
+          && releasePair.place().secret().isEmpty()) {
+        new CurrentRulesCheck(releasePair, results).run(end());
+      }
+      if (results.problems().isEmpty()
           && releasePair.next.version() > releasePair.history.version()) {
         new VersionRaiseCheck(releasePair, samples).run(results);
       } else {

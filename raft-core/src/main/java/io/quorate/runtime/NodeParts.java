@@ -194,11 +194,12 @@ final class NodeParts<C, R> {
         meters.snapshots(),
         catchUp,
         leaderServices::whyFailing,
-        apply);
+        apply,
+        rules);
     leaseReads = new LeaseReads(node.applier(), loop);
     queuedReads = new QueuedReads(node, requests, apply::whenAnswered);
     changes = new ChangeFeed(handle, server.log.loader(), apply::skipped, apply::refused);
-    admin = new AdminRouter(node, transport, callbacks, random.nextLong(1, Long.MAX_VALUE));
+    admin = new AdminRouter(node, transport, callbacks, rules, random.nextLong(1, Long.MAX_VALUE));
     announcer = new MemberInfoAnnouncer(
         node,
         new Announcement(

@@ -144,13 +144,14 @@ public final class NodeStarter {
       });
       // The core needs many random numbers, but they need not be secret.
       RandomGenerator timeouts = new SplittableRandom(random.nextLong());
-      RulesSwitch.Start rules = StateMachineHooks.hasRules(settings.stateMachine())
-          ? new RulesSwitch.Start(
-              LogRules.drawSecret(random),
-              NewLog.isIn(shared.resources.storage().facts(settings.group())))
-          : new RulesSwitch.Start(Bytes.EMPTY, /* isLogNew= */ false);
-      NodeParts<C, R> parts =
-          new NodeParts<>(shared, settings, coreOptions, restored, digests, rules, timeouts);
+      NodeParts<C, R> parts = new NodeParts<>(
+          shared,
+          settings,
+          coreOptions,
+          restored,
+          digests,
+          rulesAtStart(shared, settings, random),
+          timeouts);
       NodeRuntime<C, R> runtime = new NodeRuntime<>(server, parts, observer);
       RaftNodeImpl<C, R> node = new RaftNodeImpl<>(runtime, settings.application());
       server.clients().serve(node.served());
@@ -171,6 +172,15 @@ public final class NodeStarter {
       // The workers of the node still use the group.
       shared.log.refCount().remove(settings.group());
     }
+  }
+
+  private static RulesSwitch.Start rulesAtStart(
+      ServerParts server, NodeSettings<?, ?> settings, RandomGenerator random) throws IOException {
+    boolean hasRules = StateMachineHooks.hasRules(settings.stateMachine());
+    return new RulesSwitch.Start(
+        hasRules ? LogRules.drawSecret(random) : Bytes.EMPTY,
+        hasRules && NewLog.isIn(server.resources.storage().facts(settings.group())),
+        settings.isWitness());
   }
 
   /**

@@ -272,6 +272,13 @@ final class RaftNodeImpl<C, R> implements RaftNode<C, R>, WatchCapacity {
   }
 
   @Override
+  public CompletableFuture<Void> finishUpgrade() {
+    return admission
+        .submit(PendingReconfiguration.endOfUpgrade(workers.nanoTime()))
+        .thenRun(() -> {});
+  }
+
+  @Override
   public void stepDown() {
     runtime.coreHandle().tell(new Input.StepDown());
   }

@@ -46,6 +46,7 @@ public enum FindingKind {
   TOO_MANY_CLIENTS("too-many-clients"),
   KEYS_LOW("keys-low"),
   INCOMPATIBLE("incompatible"),
+  UPGRADE_UNFINISHED("upgrade-unfinished", ONE_REASON, ADVISORY),
   STATE_DIFFERS("state-differs", GRAVE),
   STOPPED("stopped", GRAVE, NAMES_GROUP, EXPLAINS_TIMEOUTS),
   REMOVED("removed", ONE_REASON, EXPLAINS_TIMEOUTS),

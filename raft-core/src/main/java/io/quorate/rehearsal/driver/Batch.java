@@ -81,7 +81,7 @@ final class Batch {
   }
 
   private Outcome apply(LoggedCommand command, Replica replica, OutcomeTexts described)
-      throws IOException {
+      throws IOException, ReflectiveOperationException {
     pulse.beatAt(command.index());
     Thread.interrupted();
     try {
@@ -122,7 +122,9 @@ final class Batch {
     described.add(writer.hasOmitted() || result instanceof Bytes ? ValueText.shown(result) : text);
     if (results != null && result != null) {
       try {
-        return new Outcome(Outcome.Kind.APPLIED, hash(writer.of(results.encode(result))));
+        return new Outcome(
+            replica.asks("hasTakenBack") ? Outcome.Kind.TAKEN_BACK : Outcome.Kind.APPLIED,
+            hash(writer.of(results.encode(result))));
       } catch (RuntimeException e) {
         // A server applies the command nevertheless.
         return new Outcome(Outcome.Kind.OPAQUE, hash(text));

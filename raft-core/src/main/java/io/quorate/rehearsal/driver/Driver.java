@@ -208,6 +208,7 @@ public final class Driver {
         out.writeBoolean(isTyped);
         out.writeBoolean(isTyped
             && (Boolean) read(read(read(machine, "service"), "settings"), "hasClients"));
+        out.writeBoolean(replica(slot).asks("hasRules"));
       }
       case OPEN -> open(slot);
       case RESTORE ->

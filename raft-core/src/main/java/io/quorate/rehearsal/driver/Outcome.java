@@ -18,6 +18,8 @@ public record Outcome(Kind kind, long result, long digest, boolean hasRunTimer) 
     APPLIED,
     /** Applied, but the hash covers only a part of the result. */
     OPAQUE,
+    /** Refused after a change, which the state machine has taken back. */
+    TAKEN_BACK,
     /** The codec or the state machine has thrown an exception. */
     FAILED,
     /** Ended with an {@code Error} or a fault of the server, which stops a server. */
@@ -29,7 +31,7 @@ public record Outcome(Kind kind, long result, long digest, boolean hasRunTimer) 
   }
 
   public boolean hasFailed() {
-    return kind != Kind.APPLIED && kind != Kind.OPAQUE;
+    return kind == Kind.FAILED || kind == Kind.BROKEN;
   }
 
   /** Returns whether both commands have failed in the same way, or have the same result. */

@@ -17,6 +17,10 @@ public record Place(long index, long term, int version, Bytes secret) {
     return new Place(index + 1, Math.max(1, term), version, secret);
   }
 
+  public Place withSecret(Bytes other) {
+    return new Place(index, term, version, other);
+  }
+
   public Place withVersion(int other) {
     return new Place(index, term, other, secret);
   }

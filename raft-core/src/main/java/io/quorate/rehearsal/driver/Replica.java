@@ -75,11 +75,16 @@ final class Replica {
     }
   }
 
+  /** Returns the answer of a hook, or false if the release has none. */
+  boolean asks(String hook) throws ReflectiveOperationException {
+    return HOOKS != null && (Boolean) HOOKS.getMethod(hook, Object.class).invoke(null, machine);
+  }
+
   /** Begins the current rules if they begin at this entry. */
   void followRules(LoggedCommand entry) throws IOException, ReflectiveOperationException {
     if (!entry.place().secret().equals(secret)) {
       useRules(entry.place().secret());
-      if (!entry.bytes().isEmpty()) {
+      if (!entry.reachesApply() && !entry.bytes().isEmpty()) {
         restore(
             new InflaterInputStream(new ByteArrayInputStream(entry.bytes().toByteArray())),
             0,

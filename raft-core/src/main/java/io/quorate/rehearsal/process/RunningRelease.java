@@ -33,7 +33,7 @@ public final class RunningRelease implements AutoCloseable {
   public record Read(Recoded.Reading reading, String detail) {}
 
   /** What a release tells at its start. Only a typed service is known to have remote clients. */
-  public record Traits(int version, boolean isTyped, boolean hasClients) {}
+  public record Traits(int version, boolean isTyped, boolean hasClients, boolean hasRules) {}
 
   private final String name;
   private final Duration stallTimeout;
@@ -76,7 +76,7 @@ public final class RunningRelease implements AutoCloseable {
         }
       };
       ChildJvm.Reader<Traits> answer =
-          in -> new Traits(in.readInt(), in.readBoolean(), in.readBoolean());
+          in -> new Traits(in.readInt(), in.readBoolean(), in.readBoolean(), in.readBoolean());
       Traits traits = jvm.call(Request.START, Slot.MAIN, stallTimeout, arguments, answer);
       return new RunningRelease(
           name, jvm, stallTimeout, traits, !launch.resultCodec().isEmpty());

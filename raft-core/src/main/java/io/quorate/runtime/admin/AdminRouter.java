@@ -13,6 +13,7 @@ import io.quorate.core.api.Input;
 import io.quorate.core.api.WireSentinels;
 import io.quorate.message.AdminRequest;
 import io.quorate.message.AdminRequest.ChangeMembers;
+import io.quorate.message.AdminRequest.FinishUpgrade;
 import io.quorate.message.AdminRequest.Operation;
 import io.quorate.message.AdminRequest.TransferLeadership;
 import io.quorate.message.AdminResponse;
@@ -29,6 +30,7 @@ import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.request.CallbackExecutor;
 import io.quorate.runtime.request.PendingRequest;
+import io.quorate.runtime.rules.RulesSwitch;
 import io.quorate.spi.Transport;
 import io.quorate.text.SafeLogger;
 import java.util.List;
@@ -88,6 +90,7 @@ public final class AdminRouter {
   private final Transport transport;
   private final CallbackExecutor callbacks;
   private final ForwardedAdminRequests forwarded;
+  private final RulesSwitch rules;
 
   /** Time without a leader after which a request fails, in nanoseconds. */
   private final long leaderTimeoutNanos;
@@ -103,18 +106,24 @@ public final class AdminRouter {
    *     process of this server
    */
   public AdminRouter(
-      NodeContext node, Transport transport, CallbackExecutor callbacks, long firstNumber) {
+      NodeContext node,
+      Transport transport,
+      CallbackExecutor callbacks,
+      RulesSwitch rules,
+      long firstNumber) {
+    this.rules = rules;
     this.coreHandle = node.core();
     this.sender = node.sender();
     this.transport = transport;
     this.callbacks = callbacks;
-    this.forwarded = new ForwardedAdminRequests(node.core(), node.sender(), transport);
+    this.forwarded =
+        new ForwardedAdminRequests(node.core(), node.sender(), transport, rules::finish);
     this.lastNumber = firstNumber;
     this.leaderTimeoutNanos = node.config().requestTimeout().toNanos();
   }
 
   public void add(PendingReconfiguration request, long now) {
-    add(new Open(request, new ChangeMembers(request.change()), now), now);
+    add(new Open(request, request.operation(), now), now);
   }
 
   public void add(PendingTransfer request, long now) {
@@ -192,6 +201,12 @@ public final class AdminRouter {
       open.remove(number);
       callbacks.run(() -> transfer.succeed(leader));
       return null;
+    }
+    if (each.operation instanceof FinishUpgrade && rules.mayRunPreview9(leader)) {
+      // That release cannot read the request. This server may not have heard its ping yet.
+      return now - each.heardAt < leaderTimeoutNanos && !rules.knowsReleaseOf(leader)
+          ? null
+          : refused(each, rules.whyNotFinish(List.of(leader)));
     }
     boolean isNew = !leader.equals(each.leader) || status.term() != each.term;
     if (isNew && each.attempts > 0) {
@@ -287,7 +302,7 @@ public final class AdminRouter {
    */
   private static boolean isRepeatable(Operation operation) {
     if (!(operation instanceof ChangeMembers asked)) {
-      return false;
+      return operation instanceof FinishUpgrade;
     }
     MembershipChange.Procedure procedure = asked.change().procedure();
     return procedure.form() != Form.LEAVE
@@ -306,7 +321,11 @@ public final class AdminRouter {
         return refused(each, problem);
       }
       change.begin();
-      core.accept(new Input.Change(change));
+      if (each.operation instanceof FinishUpgrade) {
+        rules.finish(change);
+      } else {
+        core.accept(new Input.Change(change));
+      }
     }
     return null;
   }
@@ -316,7 +335,7 @@ public final class AdminRouter {
    * leader cannot tell what has become of it.
    */
   private static RaftException refused(Open each, String reason) {
-    return each.attempts == 1
+    return each.attempts <= 1
         ? new MembershipChangeException(reason)
         : new OutcomeUnknownException(
             "the leader has changed, and the next one has refused the change: " + reason);

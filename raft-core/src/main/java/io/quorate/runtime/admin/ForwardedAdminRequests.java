@@ -11,6 +11,7 @@ import io.quorate.core.api.WireSentinels;
 import io.quorate.message.AdminRequest;
 import io.quorate.message.AdminRequest.Announce;
 import io.quorate.message.AdminRequest.ChangeMembers;
+import io.quorate.message.AdminRequest.FinishUpgrade;
 import io.quorate.message.AdminRequest.TransferLeadership;
 import io.quorate.message.AdminResponse;
 import io.quorate.message.AdminResponse.Changed;
@@ -26,6 +27,7 @@ import io.quorate.spi.Transport;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,6 +100,7 @@ final class ForwardedAdminRequests {
   private final CoreHandle coreHandle;
   private final MessageSender sender;
   private final Transport transport;
+  private final Consumer<ChangeRequest> finishUpgrade;
 
   /** Requests by their numbers, the oldest one first. */
   private final Map<Long, Known> known = new LinkedHashMap<>();
@@ -105,7 +108,12 @@ final class ForwardedAdminRequests {
   /** Term of these requests. */
   private long term;
 
-  ForwardedAdminRequests(CoreHandle coreHandle, MessageSender sender, Transport transport) {
+  ForwardedAdminRequests(
+      CoreHandle coreHandle,
+      MessageSender sender,
+      Transport transport,
+      Consumer<ChangeRequest> finishUpgrade) {
+    this.finishUpgrade = finishUpgrade;
     this.coreHandle = coreHandle;
     this.sender = sender;
     this.transport = transport;
@@ -152,6 +160,11 @@ final class ForwardedAdminRequests {
       Transfer transfer = new Transfer(message, asked.target());
       known.put(message.request(), transfer);
       return new Input.Transfer(transfer);
+    } else if (message.operation() instanceof FinishUpgrade) {
+      Change finish = new Change(message, MembershipChange.NONE);
+      known.put(message.request(), finish);
+      finishUpgrade.accept(finish);
+      return null;
     } else {
       throw new IllegalStateException("unhandled operation: " + message);
     }

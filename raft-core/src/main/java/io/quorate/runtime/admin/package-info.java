@@ -4,7 +4,7 @@
  * takes them to the leader, where {@code ForwardedAdminRequests} receives them.
  * {@code MemberInfoAnnouncer} tells the leader the address and version of this server.
  *
- * <p>Runs on the loop. May use {@code request}, {@code context}, {@code network} and
+ * <p>Runs on the loop. May use {@code rules}, {@code request}, {@code context}, {@code network} and
  * {@code worker}.
  */
 @NullMarked

@@ -2,6 +2,7 @@
 package io.quorate.runtime.apply;
 
 import io.quorate.DurableStateMachine;
+import io.quorate.Indexed;
 import io.quorate.StateMachine;
 import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.InitialState;
@@ -173,6 +174,19 @@ public final class ApplyParts<C, R> implements AutomaticEntries.Needs {
   /** Returns the commands that were refused, at least up to {@link #appliedIndex}. */
   public RefusedCommands refused() {
     return commands.refused();
+  }
+
+  /**
+   * Returns the deflated state with which all servers can begin the current rules, and its index.
+   * Returns null for a database, which is equal on all servers already.
+   */
+  public @Nullable CompletableFuture<Indexed<Bytes>> stateForRules() {
+    if (durable != null) {
+      return null;
+    }
+    StateForRules request = new StateForRules(new CompletableFuture<>());
+    node.applier().post(request);
+    return request.state();
   }
 
   /** Returns whether the state is under the current rules. */

@@ -320,6 +320,10 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
       queryAll(batch.reads());
     } else if (task instanceof PendingRead<?> read) {
       query(read);
+    } else if (task instanceof StateForRules request) {
+      blocked.unwatch(); // A large state rightly needs long.
+      gate.guard(capture).captureFor(request);
+      blocked.watch();
     } else {
       throw new IllegalStateException("unhandled task: " + task);
     }

@@ -318,6 +318,10 @@ public final class StateCapture {
     }
   }
 
+  void captureFor(StateForRules request) {
+    request.capture(stateMachine, commands.position(coreHandle.id()));
+  }
+
   /** Returns whether only a light snapshot can free the disk, because a copy needs room. */
   private boolean isDiskShort() {
     return light != null && coreHandle.status().diskFull();

@@ -13,8 +13,10 @@ import io.quorate.runtime.apply.ApplyParts;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.metrics.SnapshotMeter;
+import io.quorate.runtime.rules.RulesSwitch;
 import io.quorate.runtime.worker.Durations;
 import io.quorate.runtime.worker.Workers;
+import io.quorate.text.FindingKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -50,6 +52,7 @@ public final class NodeHealth {
   private final long electionTimeout;
   private final Supplier<@Nullable String> whyServiceFails;
   private final ApplyParts<?, ?> apply;
+  private final RulesSwitch rules;
 
   /** Last index of the log at the start. A long replay of these entries is no problem. */
   private final long foundIndex;
@@ -66,7 +69,9 @@ public final class NodeHealth {
       SnapshotMeter snapshots,
       CatchUpRead catchUp,
       Supplier<@Nullable String> whyServiceFails,
-      ApplyParts<?, ?> apply) {
+      ApplyParts<?, ?> apply,
+      RulesSwitch rules) {
+    this.rules = rules;
     this.coreHandle = node.core();
     this.workers = node.workers();
     this.leader = catchUp.leader();
@@ -198,6 +203,13 @@ public final class NodeHealth {
       Finding keys = KeyTableFullFinding.find(status.self(), apply.keyCapacity(), nextTime);
       if (keys != null) {
         findings.add(keys);
+      }
+      if (rules.awaitsFinish(status.configuration().members())) {
+        findings.add(new Finding(
+            FindingKind.UPGRADE_UNFINISHED.id(),
+            status.self(),
+            "The upgrade is not finished, so commands still follow the rules of preview 9.",
+            "Once you will not roll back, run \"quorate finish-upgrade --all-groups\"."));
       }
     }
   }

@@ -69,7 +69,7 @@ public abstract class StateMachineHooks {
     return null;
   }
 
-  /** Calls {@link #hasRules()} if a state machine has it. */
+  /** Calls {@link #hasRules()} if a state machine has it. A rehearsal calls this by its name. */
   public static boolean hasRules(Object machine) {
     return machine instanceof StateMachineHooks hooks && hooks.hasRules();
   }

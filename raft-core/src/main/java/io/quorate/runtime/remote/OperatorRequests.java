@@ -26,6 +26,7 @@ import io.quorate.client.LockDirectory;
 import io.quorate.client.RequestFlag;
 import io.quorate.client.StatusFormat;
 import io.quorate.message.AdminRequest.ChangeMembers;
+import io.quorate.message.AdminRequest.FinishUpgrade;
 import io.quorate.message.AdminRequest.Operation;
 import io.quorate.message.AdminRequest.TransferLeadership;
 import io.quorate.model.Bytes;
@@ -142,6 +143,9 @@ record OperatorRequests(ServedNode<?, ?> served) {
       NodeId target = transfer.target();
       return (target == null ? node.transferLeadership() : node.transferLeadership(target))
           .thenApply(leader -> answer(Bytes.utf8(leader.value())));
+    }
+    if (operation instanceof FinishUpgrade) {
+      return node.finishUpgrade().thenApply(nothing -> answer(Bytes.EMPTY));
     }
     throw new IllegalArgumentException("only servers may announce something");
   }

@@ -2,6 +2,9 @@
 package io.quorate.runtime.rules;
 
 import io.quorate.core.RaftCore;
+import io.quorate.core.api.ChangeOutcome;
+import io.quorate.core.api.ChangeRequest;
+import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
 import io.quorate.core.api.Proposal;
 import io.quorate.model.Bytes;
@@ -14,13 +17,16 @@ import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.feature.MemberPings;
 import io.quorate.runtime.proposal.AutomaticEntries;
 import io.quorate.session.LogRules;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a leader begin the current rules of its group; see {@link LogRules}. It does so by itself
- * before the first command of a new group, unless a member runs preview 9 or may return to it.
+ * before the first command of a new group, unless a member runs preview 9 or may return to it. Any
+ * other group gets them when an operator finishes its upgrade.
  *
  * <p>Design: {@code docs/design/commands.md}.
  */
@@ -32,9 +38,9 @@ public final class RulesSwitch {
    *     no rules
    * @param isLogNew whether the log has the fact {@code NewLog}
    */
-  public record Start(Bytes secret, boolean isLogNew) {}
+  public record Start(Bytes secret, boolean isLogNew, boolean isWitness) {}
 
-  /** Time for which the first leader waits for members that have not told their release. */
+  /** Time for which a leader waits for members that have not told their release. */
   private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private static final long ASK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -61,8 +67,15 @@ public final class RulesSwitch {
   /** This leader has appended the beginning of the current rules. */
   private boolean hasAppended;
 
+  /** The requests to finish the upgrade, and the term in which they have arrived. */
+  private final List<ChangeRequest> requests = new ArrayList<>();
+
+  private long requestTerm;
+  private long requestedAt;
+  private @Nullable UpgradeFinish finish;
+
   private long askAt = Long.MIN_VALUE;
-  private boolean isUnfinished;
+  private volatile boolean isUnfinished;
 
   public RulesSwitch(
       RaftCore core, NodeContext node, ApplyParts<?, ?> apply, MemberPings pings, Start start) {
@@ -91,13 +104,34 @@ public final class RulesSwitch {
         .toList();
   }
 
-  /** Appends the entries that are due. Call this in each batch, before the core gets commands. */
-  public void beforeCommands(long now, Consumer<Input> toCore) {
+  /** Takes a request to finish the upgrade. If this leader's term ends first, it gets no answer. */
+  public void finish(ChangeRequest request) {
+    dropOldRequests();
+    if (requests.isEmpty()) {
+      requestTerm = core.term();
+      requestedAt = node.workers().nanoTime();
+    }
+    requests.add(request);
+    askAt = requestedAt;
+  }
+
+  private void dropOldRequests() {
+    if (!requests.isEmpty() && !core.leads(requestTerm)) {
+      requests.clear();
+      finish = null;
+    }
+  }
+
+  /**
+   * Appends the entries that are due. Call this in each batch, before the core gets commands.
+   *
+   * @param ends gets the outcomes of the requests
+   */
+  public void beforeCommands(long now, Consumer<Input> toCore, Consumer<Effect.ChangeEnded> ends) {
+    dropOldRequests();
     if (!hasOldRules() || !core.isLeader()) {
       isFounding = false;
-      return;
-    }
-    if (term != core.term()) {
+    } else if (term != core.term()) {
       term = core.term();
       ledSince = now;
       hasAppended = false;
@@ -105,7 +139,74 @@ public final class RulesSwitch {
     }
     if (isFounding) {
       found(now, toCore);
+    } else if (!requests.isEmpty()) {
+      askAt = now + ASK_NANOS;
+      ChangeOutcome outcome = advanceFinish(now, toCore);
+      if (outcome != null) {
+        requests.forEach(request -> ends.accept(new Effect.ChangeEnded(request, outcome)));
+        requests.clear();
+        finish = null;
+      }
     }
+  }
+
+  /** Returns the outcome of the requests, or null if they must wait. */
+  private @Nullable ChangeOutcome advanceFinish(long now, Consumer<Input> toCore) {
+    ClusterConfiguration configuration = core.configurationAt(core.lastIndex());
+    if (start.isWitness) {
+      return refusal("a witness leads, which has no state. Try again later");
+    } else if (!hasOldRules()) {
+      return new ChangeOutcome.Done(configuration);
+    } else if (hasAppended) {
+      return null;
+    }
+    List<NodeId> unknown = unknownAmong(configuration.members());
+    if (finish == null && !unknown.isEmpty() && now - requestedAt < ANSWER_NANOS) {
+      pings.post(new MemberPings.Ask(unknown));
+      return null;
+    } else if (configuration.members().stream().anyMatch(this::mayRunPreview9)) {
+      return refusal(whyNotFinish(configuration.members()));
+    }
+    if (finish == null) {
+      finish =
+          new UpgradeFinish(core, apply, now, node.config().requestTimeout().toNanos());
+    }
+    try {
+      Bytes state = finish.advance(now);
+      if (state == null) {
+        return null;
+      }
+      finish = null;
+      return append(state, toCore)
+          ? null
+          : refusal("the leader hands over, or disks are full. Try again later");
+    } catch (UpgradeFinish.Refused e) {
+      return refusal(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static ChangeOutcome refusal(String reason) {
+    return new ChangeOutcome.Refused(reason);
+  }
+
+  /** Returns whether a member has not told a later release than preview 9. For any thread. */
+  public boolean mayRunPreview9(NodeId member) {
+    return !member.equals(node.self()) && pings.mayBePreview9(member);
+  }
+
+  public boolean knowsReleaseOf(NodeId member) {
+    return pings.isKnown(member);
+  }
+
+  /** Returns why those of these members that may run preview 9 are in the way. */
+  public String whyNotFinish(List<NodeId> members) {
+    return members.stream().filter(this::mayRunPreview9).toList()
+        + " may still run preview 9: start each member with this release, or remove it";
+  }
+
+  /** Returns whether the upgrade of a group with these members can be finished. For any thread. */
+  public boolean awaitsFinish(List<NodeId> members) {
+    return isUnfinished && hasOldRules() && members.stream().noneMatch(this::mayRunPreview9);
   }
 
   /** Returns whether the log has only configurations and the first entries of terms. */
@@ -149,7 +250,9 @@ public final class RulesSwitch {
 
   /** Returns whether this leader must append neither commands nor automatic entries now. */
   public boolean holdsCommands() {
-    return isFounding || (core.isLeader() && term != core.term() && hasOldRules());
+    return isFounding
+        || finish != null
+        || (core.isLeader() && term != core.term() && hasOldRules());
   }
 
   /** Tells the server whether the upgrade is unfinished, and returns the time of the next call. */
@@ -159,10 +262,10 @@ public final class RulesSwitch {
       isUnfinished = isNow;
       pings.post(new MemberPings.Unfinished(node.group(), isNow));
     }
-    if (!holdsCommands()) {
-      return Long.MAX_VALUE;
+    if (isFounding || !requests.isEmpty()) {
+      return askAt;
     }
-    return isFounding ? askAt : now;
+    return holdsCommands() ? now : Long.MAX_VALUE;
   }
 
   /**
@@ -176,7 +279,7 @@ public final class RulesSwitch {
       return false;
     }
     return core.isLeader() && core.termAt(applied) == core.term()
-        ? !holdsCommands() && (!hasAppended || !start.isLogNew)
+        ? !isFounding && term == core.term() && (!hasAppended || !start.isLogNew)
         : !start.isLogNew && applied >= Math.min(foundIndex, core.lastIndex());
   }
 }

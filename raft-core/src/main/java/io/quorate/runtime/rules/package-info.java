@@ -2,6 +2,7 @@
 /**
  * The switch from the rules of preview 9 to the current ones. {@code RulesSwitch} lets a leader
  * append the entries that begin them, in a new group or at the end of an upgrade.
+ * {@code UpgradeFinish} gets the state for them.
  *
  * <p>Runs on the loop. May use {@code apply}, {@code feature}, {@code proposal}, {@code context}
  * and {@code worker}.

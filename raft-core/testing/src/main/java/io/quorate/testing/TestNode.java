@@ -165,6 +165,11 @@ record TestNode<C, R>(RaftNode<C, R> node, TestCluster<C, R, ?> cluster) impleme
   }
 
   @Override
+  public CompletableFuture<Void> finishUpgrade() {
+    return virtual(node.finishUpgrade());
+  }
+
+  @Override
   public CompletableFuture<NodeId> transferLeadership() {
     return virtual(node.transferLeadership());
   }

@@ -93,6 +93,15 @@ class AdministrationTest {
   }
 
   @Test
+  void finishesTheUpgradeOnlyWithAConfirmation() {
+    assertThat(servers.run("finish-upgrade").err()).contains("--yes");
+    assertThat(servers.run("finish-upgrade", "--yes").out()).contains("The upgrade is finished.");
+    Run all = servers.run("finish-upgrade", "--all-groups", "--yes", "--json");
+    assertThat(all.out()).contains("\"done\":[0]");
+    assertThat(all.code()).isZero();
+  }
+
+  @Test
   void doesNotSpreadASingleLeader() {
     Run run = servers.run("spread");
     assertThat(run.err()).contains("only one group");

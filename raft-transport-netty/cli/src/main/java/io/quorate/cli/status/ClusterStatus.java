@@ -70,9 +70,9 @@ public record ClusterStatus(
   }
 
   /**
-   * Returns whether a server leads and nothing is wrong. An old version is not wrong, because a
-   * rolling upgrade waits for a healthy cluster, and the version rises only after it. A degraded
-   * cluster still serves.
+   * Returns whether a server leads and nothing is wrong. An unfinished upgrade is not wrong,
+   * because a rolling upgrade waits for a healthy cluster, and is finished only after it. A
+   * degraded cluster still serves.
    */
   public boolean isHealthy() {
     return leader != null

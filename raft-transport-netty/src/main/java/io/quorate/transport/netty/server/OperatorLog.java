@@ -16,6 +16,7 @@ import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.RequestFlag;
 import io.quorate.message.AdminRequest.ChangeMembers;
+import io.quorate.message.AdminRequest.FinishUpgrade;
 import io.quorate.message.AdminRequest.TransferLeadership;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
@@ -147,6 +148,8 @@ final class OperatorLog {
       } else if (administer.operation() instanceof TransferLeadership transfer) {
         return "transfer the leadership"
             + (transfer.target() == null ? "" : " to " + transfer.target());
+      } else if (administer.operation() instanceof FinishUpgrade) {
+        return "finish the upgrade";
       }
     } else if (action instanceof TakeSnapshot) {
       return "take a snapshot";
