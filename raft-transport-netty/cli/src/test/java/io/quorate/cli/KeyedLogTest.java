@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,14 +51,16 @@ class KeyedLogTest {
 
   @Test
   void aSkippedCommandLeavesItsKeyFree() throws IOException {
+    AtomicLong poison = new AtomicLong();
     StateMachine<String, Long> breaks = entry -> {
+      poison.set(entry.index());
       throw new StackOverflowError();
     };
     long index;
     try (var node = builder(breaks).bootstrap(List.of(SELF)).start()) {
       node.campaign();
       assertThatThrownBy(() -> node.proposeOnce("a", "poison").join()).isNotNull();
-      index = node.status().lastIndex();
+      index = poison.get();
     }
 
     assertThat(Run.of("log", "skip", data.toString(), String.valueOf(index)).code())
