@@ -78,6 +78,12 @@
       <version>1.9.25</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>com.google.guava</groupId>
+      <artifactId>guava-testlib</artifactId>
+      <version>33.7.2-jre</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.json.store;
+
+import java.util.AbstractSet;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.Spliterator;
+import java.util.Spliterators;
+
+/** The keys of a map, or the behaviour of a {@code LinkedHashSet}. */
+class KeyView<E> extends AbstractSet<E> {
+  private final MapView<E, ?> map;
+
+  KeyView(MapView<E, ?> map) {
+    this.map = map;
+  }
+
+  /** Returns the view in the opposite order. */
+  public KeyView<E> inReverse() {
+    return new KeyView<>(map.inReverse());
+  }
+
+  @Override
+  public int size() {
+    return map.size();
+  }
+
+  @Override
+  public boolean contains(Object key) {
+    return map.containsKey(key);
+  }
+
+  @Override
+  public boolean add(E key) {
+    if (map.store.kind.isMap()) {
+      throw new UnsupportedOperationException();
+    }
+    return map.addKey(key);
+  }
+
+  /** Puts an element at the front, also if the set has it already. */
+  @SuppressWarnings("NullAway") // A set has no values.
+  public void addFirst(E key) {
+    map.putFirst(key, null);
+  }
+
+  /** Puts an element at the end, also if the set has it already. */
+  @SuppressWarnings("NullAway")
+  public void addLast(E key) {
+    map.putLast(key, null);
+  }
+
+  @Override
+  public boolean remove(Object key) {
+    return map.removeKey(key) != null;
+  }
+
+  @Override
+  public void clear() {
+    map.clear();
+  }
+
+  @Override
+  public Iterator<E> iterator() {
+    return map.keys();
+  }
+
+  @Override
+  public Spliterator<E> spliterator() {
+    return Spliterators.spliterator(this, Spliterator.ORDERED | Spliterator.DISTINCT);
+  }
+
+  @Override
+  public Object clone() {
+    return new LinkedHashSet<>(this);
+  }
+}
