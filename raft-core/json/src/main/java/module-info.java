@@ -12,15 +12,14 @@ module io.quorate.json {
   requires com.fasterxml.jackson.module.paramnames;
   requires static io.quorate.testing;
   requires static io.quorate.transport.netty;
+  // It creates the copies of objects without their constructors.
+  requires jdk.unsupported;
   requires org.slf4j;
 
   exports io.quorate.json;
   exports io.quorate.json.format to
       io.quorate.spring;
 
-  // The test tools compare the states of two state machines.
-  opens io.quorate.json to
-      io.quorate.testing;
   // Jackson creates the filter of unused values.
   opens io.quorate.json.format to
       com.fasterxml.jackson.databind;

@@ -8,6 +8,10 @@ package io.quorate.json;
  *
  * <p>An object in which nothing can change, such as a record of strings, may always be shared. A
  * cycle always fails the snapshot, unless an annotation of Jackson restores it.
+ *
+ * <p>In a {@link TypedService}, each further place gets a copy of a shared value, or with
+ * {@link #ALLOW} of any shared object. Other sharing fails its command, so all servers need the
+ * same choice.
  */
 public enum JsonSharing {
   /** The snapshot fails. */

@@ -170,6 +170,6 @@ public abstract class JsonStateMachine<S, C, R> implements StateMachine<C, R> {
 
   @Override
   public void restore(InputStream in) throws IOException {
-    stored.restore(in, restored -> state = restored);
+    state = stored.restore(in, null, empty -> state = empty);
   }
 }

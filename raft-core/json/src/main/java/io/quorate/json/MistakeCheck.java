@@ -66,15 +66,18 @@ final class MistakeCheck<S> {
     }
   }
 
-  void requireUnchanged(long before, S state, Object call, String when) {
+  /** Reports what a query has written that no transaction takes back. */
+  void requireUnchanged(long before, S state, Object query) {
     if (before != SKIPPED && digestOf(state) != before) {
-      report(call, "changes the state " + when);
+      report(
+          query,
+          "changes an object in the state although it is a query, and nothing takes that back");
     }
   }
 
   /** Reports a state that the servers of an earlier release would not have, and could not read. */
-  void requireReadable(long before, S state, Object call, int version) {
-    if (before == SKIPPED || version >= supported || digestOf(state) == SKIPPED) {
+  void requireReadable(S state, Object call, int version) {
+    if (version >= supported || before(state) == SKIPPED) {
       return;
     }
     VersionMarks used = json.marksOf(state);

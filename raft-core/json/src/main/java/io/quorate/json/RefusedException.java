@@ -5,10 +5,10 @@ import static java.util.Objects.requireNonNull;
 
 /**
  * An expected refusal of a {@link TypedCommand} or a {@link TypedQuery}, such as "not enough
- * money". Throw it before you change the state. The caller's future fails with a copy of it.
+ * money". The command then has no effect, and the caller's future fails with a copy of it.
  *
- * <p>A refusal travels as a result. So the servers do not vote on it, a retry with the same
- * idempotency key gets the same refusal, and the change feed contains the command.
+ * <p>A refusal travels as a result. So the servers do not vote on it, and a retry with the same
+ * idempotency key gets the same refusal. The change feed leaves the command out.
  */
 public final class RefusedException extends RuntimeException {
   private static final long serialVersionUID = 1;

@@ -8,6 +8,7 @@ import io.quorate.OutcomeUnknownException;
 import io.quorate.json.format.StoredJson;
 import io.quorate.json.format.VersionMarks;
 import io.quorate.model.Bytes;
+import java.io.IOException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -42,12 +43,25 @@ final class Replies {
     return codec.encode(result);
   }
 
+  /**
+   * Encodes all that the caller can read, because the rules of preview 9 cannot take a command
+   * back.
+   */
+  @SuppressWarnings("NullAway")
+  Bytes encodeReadable(@Nullable Object result) throws IOException {
+    return Bytes.wrap(json.writeReadable(result));
+  }
+
+  static boolean isRefusal(Bytes reply) {
+    return !reply.isEmpty() && reply.until(1).equals(REFUSAL);
+  }
+
   /** Returns the result in a reply, or throws its refusal. */
   @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // The record has named R.
   <R extends @Nullable Object> R decode(Bytes reply) {
     if (reply.equals(LOST)) {
       throw OutcomeUnknownException.ofLostResult();
-    } else if (!reply.isEmpty() && reply.until(1).equals(REFUSAL)) {
+    } else if (isRefusal(reply)) {
       throw new RefusedException(reply.from(1).toUtf8());
     }
     return (R) codec.decode(reply);

@@ -48,11 +48,15 @@ record ServiceFormat(String text, List<String> problems, List<String> transients
       return List.of(); // A generic type expands without end. Its values are still checked.
     }
     List<String> all = new ArrayList<>(format.problems);
-    if (!service.settings.hasSetup) {
+    if (service.settings.setup == null) {
       format.transients.forEach(path -> all.add(path + ": a restore empties this transient field."
           + " Rebuild it in withSetup. For a cache that may start empty, pass an empty setup."));
     }
     return all;
+  }
+
+  static IllegalArgumentException refusal(Collection<String> problems) {
+    return new IllegalArgumentException(list(CANNOT_STORE, problems));
   }
 
   static String list(String title, Collection<String> lines) {

@@ -16,15 +16,15 @@ import java.lang.annotation.Target;
  *   <li>The release supports the highest version that a mark names.
  *   <li>A command that uses something marked fails, on the servers of both releases, until you have
  *       raised the cluster's version. A query with something marked fails only on an old server.
- *   <li>A marked field is <i>unused</i> while it is null, 0, false or empty, and is then omitted as
- *       by {@link OmitIfUnused}. So those values must mean "as before".
+ *   <li>A marked field is omitted, and needs no version, while it comes back equal without being
+ *       written, as null and a primitive 0 do. So that value must mean "as before".
  * </ul>
  *
- * <p>In an old command or snapshot, a marked component of a record is null, 0 or false. That also
- * holds for an omitted empty list or string. The constructor may turn null into an empty value, but
- * into no other default. A marked field of a class keeps its initializer, which must be an unused
- * value such as {@code new TreeMap<>()}. An old command may write to a marked part of the state
- * only if {@link CommandContext#version} has reached the mark.
+ * <p>In an old command or snapshot, a marked component of a record is null, 0 or false. The
+ * constructor may turn null into an empty value, but into no other default. A marked field of a
+ * class keeps its initializer, which must be an unused value such as {@code new TreeMap<>()}. An
+ * old command may write to a marked part of the state only if {@link CommandContext#version} has
+ * reached the mark.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

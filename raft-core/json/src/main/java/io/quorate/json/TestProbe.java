@@ -7,6 +7,7 @@ import io.quorate.json.format.VersionMarks;
 import io.quorate.json.format.typed.FormatLog;
 import io.quorate.model.Bytes;
 import io.quorate.testing.state.TypedProbe;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
@@ -14,12 +15,11 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The test tools' view of a state machine. They create it by reflection. */
+/** The test tools' view of a state machine. */
 @SuppressWarnings("unchecked") // The tools pass only objects of the same service.
 final class TestProbe<S> implements TypedProbe {
   private final TypedStateMachine<S> machine;
   private final Map<Integer, StoredJson<TypedCommand<S, ?>>> earlier = new HashMap<>();
-  private @Nullable StoredJson<S> reordering;
 
   TestProbe(TypedStateMachine<S> machine) {
     this.machine = machine;
@@ -69,11 +69,13 @@ final class TestProbe<S> implements TypedProbe {
   }
 
   @Override
-  public void restoreReordered(TypedProbe source) throws IOException {
-    if (reordering == null) {
-      reordering = machine.service().state.with(Variants.reordering());
-    }
-    machine.replace(reordering.read(reordering.write(((TestProbe<S>) source).machine.state())));
+  public Object state() {
+    return machine.state();
+  }
+
+  @Override
+  public void restoreFrom(TypedProbe source) throws IOException {
+    machine.restore(new ByteArrayInputStream(machine.service().state.write((S) source.state())));
   }
 
   @Override

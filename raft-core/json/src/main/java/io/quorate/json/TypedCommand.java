@@ -15,12 +15,13 @@ public interface TypedCommand<S, R extends @Nullable Object> {
    * Changes the state, on every server and again after a restart. So the method must be
    * deterministic, as {@link io.quorate.StateMachine} describes.
    *
-   * <p><b>Check first, and then change the state.</b> A {@link RefusedException} is a result, so an
-   * earlier change stays. Any other exception is a bug: the change is undone, the servers vote, and
-   * the caller gets a {@link io.quorate.CommandFailedException}. The undo applies recent commands
-   * to a copy of the state, which repeats their side effects. It has limits, which
-   * {@code docs/use/typed-commands.md} states, so a {@code TestCluster} and a {@code Simulation}
-   * report both mistakes.
+   * <p>The call is a transaction: if it throws, it has no effect. A {@link RefusedException}
+   * reaches the caller. Any other exception is a bug, on which the servers vote, and the caller
+   * gets a {@link io.quorate.CommandFailedException}. So it does if the command stores what a
+   * restore would change, or if JSON cannot carry its result.
+   *
+   * <p>Afterwards, the state has tracked copies of the collections that the command has stored, and
+   * a copy of a record in each further place. So keep no reference to them outside the state.
    *
    * @return the result, which is encoded at once. So it may be a part of the state.
    */

@@ -11,8 +11,11 @@ import org.jspecify.annotations.Nullable;
  */
 public interface TypedQuery<S, R extends @Nullable Object> {
   /**
-   * Reads the state on one server, on the thread that applies commands. The method must not change
-   * the state, and may throw a {@link RefusedException}.
+   * Reads the state on one server, on the thread that applies commands. The method may throw a
+   * {@link RefusedException}.
+   *
+   * <p>Its writes to stored collections and to the state's own stored fields are taken back, and
+   * those to {@code transient} fields stay. It must not assign a stored field of a nested object.
    *
    * @return the result, which is encoded at once. So it may be a part of the state.
    */

@@ -83,8 +83,8 @@ public final class TypedService<S> {
     Function<S, @Nullable Instant> nextDeadline = state -> null;
     BiConsumer<S, Instant> onTime = (state, now) -> {};
 
-    Consumer<S> setup = state -> {};
-    boolean hasSetup;
+    @Nullable
+    Consumer<S> setup;
 
     private Settings<S> copy() {
       Settings<S> copy = new Settings<>();
@@ -96,7 +96,7 @@ public final class TypedService<S> {
       copy.nextDeadline = nextDeadline;
       copy.onTime = onTime;
       copy.setup = setup;
-      copy.hasSetup = hasSetup;
+
       return copy;
     }
   }
@@ -160,18 +160,17 @@ public final class TypedService<S> {
   }
 
   /**
-   * Prepares each new state object before its first use: at the start, after a restore, and for
-   * each copy with which a failed command is undone. Use it to rebuild indexes, and to hand in
-   * settings. <b>It may set only {@code transient} fields</b>, which the test tools check.
+   * Prepares each new state object before its first use: at the start, and after a restore. Use it
+   * to rebuild indexes, and to hand in settings. It may set only {@code transient} fields.
+   *
+   * <p>What it creates is part of each transaction. What it hands in from outside is not. To tell
+   * the two apart, each state machine first runs it for an empty state that it never uses.
    *
    * <p>An exception fails the start, or stops the server at a restore. A second call of this method
    * replaces the first.
    */
   public TypedService<S> withSetup(Consumer<S> setup) {
-    return with(copy -> {
-      copy.setup = requireNonNull(setup, "setup");
-      copy.hasSetup = true;
-    });
+    return with(copy -> copy.setup = requireNonNull(setup, "setup"));
   }
 
   /** Switches on {@link Caller#callOnce}, with up to 100,000 keys. */

@@ -10,8 +10,11 @@ import io.quorate.TimedStateMachine;
 import io.quorate.json.format.StoredState;
 import io.quorate.json.format.typed.FormatLog;
 import io.quorate.json.format.typed.PacedDigest;
+import io.quorate.json.state.Progress;
+import io.quorate.json.state.TrackedState;
 import io.quorate.model.Bytes;
 import io.quorate.runtime.digest.PacedDigests;
+import io.quorate.runtime.hook.Rules;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
@@ -37,59 +40,65 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("exports") // Only the library asks for the unpaced digest.
 public final class TypedStateMachine<S> extends PacedDigests
     implements TimedStateMachine<TypedCommand<S, ?>, Bytes> {
-  private static final String NOT_UNDONE = ", and nothing undoes that change";
 
   private static final String SETUP_WRITES = "the setup changes a stored field, so a restored"
       + " server would differ from the others. Let withSetup set only transient fields, and give"
       + " the stored field that value in its initializer.";
 
+  /**
+   * Number of calls for one entry that a timer gets if it stays due and removes nothing. A replay
+   * must make the same calls, so this number must never change.
+   */
+  private static final int MAX_TIMER_CALLS = 100_000;
+
   private final TypedService<S> service;
   private final StoredState<S> stored;
   private final PacedDigest<S> digest;
   final MistakeCheck<S> check;
-  private final UndoJournal<S> journal;
-  private final Undo<S> undo;
+  private final TrackedState<S> tracked;
 
-  /** The test tools find this field by its name, and compare no other field of this class. */
-  private S state;
+  /** The JSON of the state of an empty log. */
+  private final byte[] empty;
+
+  private Rules rules = Rules.CURRENT;
 
   /** Creates a replica, unless the service has these faults of its types, or further ones. */
   TypedStateMachine(TypedService<S> service, List<String> faults) {
     this.service = service;
     Class<?> type = service.state.type().getRawClass();
-    S empty = service.empty.get();
-    if (!type.isInstance(empty)) {
+    S first = service.empty.get();
+    if (!type.isInstance(first)) {
       throw new IllegalArgumentException("the commands need a state of " + type);
     }
-    stored = new StoredState<>(service.state, empty, service.settings.sharing, type);
+    stored = new StoredState<>(service.state, first, service.settings.sharing, type);
+    digest = new PacedDigest<>(service.state);
+    check = new MistakeCheck<>(service.state, service.settings.version);
     Set<String> problems = new LinkedHashSet<>(faults);
     // A type that cannot be stored also fails the empty state, with the same repair.
-    S copy = stored.start(problem -> {
-      if (faults.stream().noneMatch(problem::contains)) {
+    S twin = stored.start(problem -> {
+      if (faults.stream()
+          .noneMatch(fault -> problem.contains(fault.substring(0, fault.indexOf(':') + 1)))) {
         problems.add(problem);
       }
     });
-    if (copy != null && !setUp(copy)) {
+    if (twin == null) {
+      throw ServiceFormat.refusal(problems);
+    }
+    empty = stored.write(first);
+    tracked =
+        new TrackedState<>(service.state, service.settings.sharing, service.settings.setup, twin);
+    if (!load(stored.read(empty, rules))) {
       problems.add(SETUP_WRITES);
     }
-    if (copy == null || !problems.isEmpty()) {
-      throw new IllegalArgumentException(ServiceFormat.list(ServiceFormat.CANNOT_STORE, problems));
+    if (!problems.isEmpty()) {
+      throw ServiceFormat.refusal(problems);
     }
-    state = copy;
-    digest = new PacedDigest<>(service.state);
-    check = new MistakeCheck<>(service.state, service.settings.version);
-    journal = new UndoJournal<>(service);
-    undo = new Undo<>(service, journal, stored);
   }
 
-  /** Runs the setup, and returns whether it has left the stored fields as they were. */
-  private boolean setUp(S fresh) {
-    if (!service.settings.hasSetup) {
-      return true;
-    }
-    long before = service.state.digest(fresh);
-    service.settings.setup.accept(fresh);
-    return service.state.digest(fresh) == before;
+  /** Continues with a state that has just been read, and returns whether the setup is right. */
+  private boolean load(S restored) {
+    digest.onRestored();
+    return tracked.load(restored, rules, service.state::digest);
   }
 
   /** Returns the service of this replica. */
@@ -126,17 +135,38 @@ public final class TypedStateMachine<S> extends PacedDigests
   }
 
   S state() {
-    return state;
+    return tracked.get();
   }
 
   /** Continues with a state that has just been read. */
-  void replace(S restored) {
-    digest.onRestored();
-    journal.clear();
-    state = restored;
-    if (!setUp(state)) {
+  private void replace(S restored) {
+    if (!load(restored)) {
       throw new IllegalStateException(SETUP_WRITES);
     }
+  }
+
+  @Override
+  protected void useRules(Rules next) {
+    if (next != rules) {
+      rules = next;
+      replace(stored.read(empty, rules));
+    }
+  }
+
+  @Override
+  @SuppressWarnings("unchecked") // The node has the codec of this service.
+  protected void requireVersion(Object command, int version) {
+    service.commands.requireWritable((TypedCommand<S, ?>) command, version);
+  }
+
+  @Override
+  protected boolean isRefusal(@Nullable Object result) {
+    return rules == Rules.CURRENT && result instanceof Bytes reply && Replies.isRefusal(reply);
+  }
+
+  @Override
+  protected Object testProbe() {
+    return new TestProbe<>(this);
   }
 
   @Override
@@ -151,30 +181,53 @@ public final class TypedStateMachine<S> extends PacedDigests
     service.commands.requireSupport(command, entry.version());
     digest.onChange(entry.time());
     check.lastIndex = entry.index();
-    long before = check.before(state);
     CommandContext context = CommandContext.of(entry.index(), entry.time(), entry.version());
-    journal.begin(state, command, context);
-    Object result;
+    Bytes reply;
+    tracked.begin();
     try {
-      result = command.apply(state, context);
-    } catch (RefusedException e) {
-      journal.end();
-      check.requireUnchanged(before, state, command, "before it refuses" + NOT_UNDONE);
-      return Replies.of(e);
+      reply = rules == Rules.CURRENT
+          ? applyWholly(command, context, replies)
+          : applyAsPreview9(command, context, replies);
     } catch (Exception e) { // Kotlin and Lombok also throw checked exceptions.
-      check.requireUnchanged(before, state, command, "before it throws, and the undo has limits");
-      state = undo.after(e, command.getClass(), entry.index(), state);
+      tracked.rollBack();
       throw e;
     }
-    journal.end();
-    check.requireReadable(before, state, command, entry.version());
+    check.requireReadable(state(), command, entry.version());
+    return reply;
+  }
+
+  private Bytes applyWholly(TypedCommand<S, ?> command, CommandContext context, Replies replies) {
+    Object result;
     try {
-      return replies.encode(result);
-    } catch (RuntimeException | StackOverflowError e) {
-      // The change has happened, so the command must not fail.
+      result = command.apply(state(), context);
+    } catch (RefusedException e) {
+      tracked.rollBack();
+      return Replies.of(e);
+    }
+    tracked.close();
+    Bytes reply = replies.encode(result);
+    tracked.commit();
+    return reply;
+  }
+
+  /** A refusal keeps its changes, and so does a command whose result is lost. */
+  private Bytes applyAsPreview9(
+      TypedCommand<S, ?> command, CommandContext context, Replies replies) {
+    Object result;
+    try {
+      result = command.apply(state(), context);
+    } catch (RefusedException e) {
+      tracked.keep();
+      return Replies.of(e);
+    }
+    tracked.close();
+    try {
+      return replies.encodeReadable(result);
+    } catch (IOException | RuntimeException | StackOverflowError e) {
       FormatLog.onLostResult(command.getClass(), e);
-      check.report(command, "has a result that cannot be encoded: " + e.getMessage());
       return Replies.LOST;
+    } finally {
+      tracked.keep();
     }
   }
 
@@ -194,16 +247,19 @@ public final class TypedStateMachine<S> extends PacedDigests
 
   private Optional<Bytes> reply(TypedQuery<S, ?> query, boolean isWatch) {
     check.onQuery(query);
-    long before = check.before(state);
+    long before = check.before(state());
+    tracked.beginQuery();
     try {
-      Object result = query.answer(state);
+      Object result = query.answer(state());
+      tracked.close();
       return isWatch && Optional.empty().equals(result)
           ? Optional.empty()
           : Optional.of(service.queries.repliesOf(query).encode(result));
     } catch (RefusedException e) {
       return Optional.of(Replies.of(e));
     } finally {
-      check.requireUnchanged(before, state, query, "although it is a query" + NOT_UNDONE);
+      tracked.endQuery();
+      check.requireUnchanged(before, state(), query);
     }
   }
 
@@ -214,7 +270,7 @@ public final class TypedStateMachine<S> extends PacedDigests
 
   @Override
   public @Nullable Instant nextDeadline() {
-    Instant own = service.settings.nextDeadline.apply(state);
+    Instant own = service.settings.nextDeadline.apply(state());
     return isDigestFirst(own) ? digest.deadline() : own;
   }
 
@@ -229,36 +285,55 @@ public final class TypedStateMachine<S> extends PacedDigests
    */
   @Override
   public void onTime(Instant now) {
-    Instant own = service.settings.nextDeadline.apply(state);
+    Instant own = service.settings.nextDeadline.apply(state());
     boolean isOwn = own != null && !isDigestFirst(own);
     digest.onTime(now);
     if (isOwn) {
       digest.onChange(now);
-      journal.begin(state, null, CommandContext.of(0, now, 1));
-      service.settings.onTime.accept(state, now);
-      journal.end();
+      callTimer(now);
+    }
+  }
+
+  /**
+   * Calls the timer once under the rules of preview 9. Otherwise it calls it again while it is due
+   * and changes the state, because the library goes on only if the deadline moves.
+   */
+  private void callTimer(Instant now) {
+    int calls = 0;
+    while (true) {
+      tracked.begin();
+      service.settings.onTime.accept(state(), now);
+      Progress progress = tracked.progress();
+      tracked.keep();
+      Instant next = service.settings.nextDeadline.apply(state());
+      calls += progress == Progress.SHRUNK ? 0 : 1;
+      if (rules == Rules.PREVIEW_9
+          || progress == Progress.NONE
+          || calls == MAX_TIMER_CALLS
+          || next == null
+          || next.isAfter(now)) {
+        return;
+      }
     }
   }
 
   @Override
   public long digest() {
-    return digest.of(state);
+    return digest.of(state());
   }
 
   @Override
   protected long unpacedDigest() {
-    return digest.unpaced(state);
+    return digest.unpaced(state());
   }
 
   @Override
   public Capture snapshot() {
-    return stored.captureWithDigest(state, journal::offer);
+    return stored.capture(state(), rules);
   }
 
   @Override
   public void restore(InputStream in) throws IOException {
-    journal.clear(); // The heap need not hold it beside the new state.
-    stored.restore(in, restored -> state = restored);
-    replace(state);
+    replace(stored.restore(in, rules, any -> tracked.drop()));
   }
 }

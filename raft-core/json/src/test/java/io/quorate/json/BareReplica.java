@@ -2,23 +2,30 @@
 package io.quorate.json;
 
 import io.quorate.Entry;
-import io.quorate.model.Bytes;
+import io.quorate.runtime.hook.Rules;
+import io.quorate.runtime.hook.StateMachineHooks;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.Optional;
 
 /** A typed state machine that gets the calls of a server, without the checks of the test tools. */
 final class BareReplica<S> {
+  static final Instant START = Instant.ofEpochSecond(1_000_000);
+
   final TypedService<S> service;
   final TypedStateMachine<S> machine;
   private long index;
-  private Instant time = Instant.ofEpochSecond(1_000_000);
+  private Instant time = START;
 
   BareReplica(TypedService<S> service) {
+    this(service, Rules.CURRENT);
+  }
+
+  BareReplica(TypedService<S> service, Rules rules) {
     this.service = service;
     machine = service.newStateMachine();
+    StateMachineHooks.useRules(machine, rules);
   }
 
   /** Moves on to the next entry, and fires the timers that are due before it. */
@@ -31,14 +38,21 @@ final class BareReplica<S> {
     return this;
   }
 
-  /** Returns the reply to a copy of the command, or nothing if the command throws. */
-  Optional<Bytes> apply(TypedCommand<S, ?> command) {
+  /** Returns the reply to a copy of the command. */
+  String apply(TypedCommand<S, ?> command) {
     var codec = service.commandCodec();
+    return machine
+        .apply(new Entry<>(index, 1, time, codec.decode(codec.encode(command)), 1))
+        .toUtf8();
+  }
+
+  /** Returns the reply to a command, or the class of its exception. */
+  String outcomeOf(TypedCommand<S, ?> command) {
     try {
-      return Optional.of(
-          machine.apply(new Entry<>(index, 1, time, codec.decode(codec.encode(command)), 1)));
-    } catch (Exception e) {
-      return Optional.empty();
+      return apply(command);
+    } catch (RuntimeException e) {
+      boolean isVerdict = String.valueOf(e.getMessage()).contains(" would change ");
+      return "failed: " + (isVerdict ? e.getMessage() : e.getClass());
     }
   }
 

@@ -43,7 +43,11 @@ class DeepStateTest {
           .config(Steady.ALONE)
           .seeds(Map.of(self, "a"))
           .start()) {
-        machine.caller(node).call(new Edit(Integer.parseInt(arguments[1]))).join();
+        System.out.println(machine
+            .caller(node)
+            .call(new Edit(Integer.parseInt(arguments[1])))
+            .handle((none, e) -> "" + e)
+            .join());
         String outcome =
             node.snapshot().handle((taken, e) -> e == null ? "taken" : "" + e).join();
         System.out.println(machine.caller(node).query(new Edits()).join() + " edits: " + outcome);
@@ -73,11 +77,11 @@ class DeepStateTest {
   }
 
   @Test
-  void aThousandLevelsAreCheckedAndRestoredAndMoreKeepTheLog(@TempDir Path data) throws Exception {
+  void aThousandLevelsAreCheckedAndRestoredAndMoreFailTheirCommand(@TempDir Path data)
+      throws Exception {
     // The page and its creation are two further levels.
     assertThat(edit(data, 998)).contains("998 edits: taken");
-    assertThat(edit(data, 1)).containsPattern("999 edits: .*more than 1000 levels");
-    assertThat(edit(data, 0)).contains("999 edits");
+    assertThat(edit(data, 1)).contains("Page.history", "more than 1000 levels", "998 edits: taken");
   }
 
   private static String edit(Path data, int times) throws Exception {

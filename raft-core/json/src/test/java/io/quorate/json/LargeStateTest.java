@@ -9,6 +9,8 @@ import io.quorate.StateMachine;
 import io.quorate.TimedStateMachine;
 import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
+import io.quorate.runtime.hook.Rules;
+import io.quorate.runtime.hook.StateMachineHooks;
 import io.quorate.testing.TestCluster;
 import java.io.IOException;
 import java.io.InputStream;
@@ -212,6 +214,7 @@ class LargeStateTest {
     var paced = new Server().machine;
     var plain = SERVICE.newStateMachine();
     for (var machine : List.of(paced, plain)) {
+      StateMachineHooks.useRules(machine, Rules.PREVIEW_9);
       machine.apply(new Entry<>(1, 1, new Grow()));
       long unused = machine.digest();
       machine.apply(new Entry<>(2, 1, new SetAlarm(Duration.ofSeconds(40))));

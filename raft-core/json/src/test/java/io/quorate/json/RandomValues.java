@@ -52,7 +52,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Seeded values of nested types, among them many that JSON would change. */
-@SuppressWarnings({"JavaUtilDate", "JdkObsolete", "NonApiType"})
+@SuppressWarnings({
+  "JavaUtilDate",
+  "JdkObsolete",
+  "NonApiType",
+  "UnusedVariable",
+  "FloatingPointLiteralPrecision"
+})
 final class RandomValues {
   static class Payment {
     long cents;
@@ -299,7 +305,7 @@ final class RandomValues {
           .map(part -> of(part.getGenericType()))
           .toArray());
     } catch (ReflectiveOperationException e) {
-      throw new AssertionError(e);
+      throw new IllegalStateException(e);
     }
   }
 

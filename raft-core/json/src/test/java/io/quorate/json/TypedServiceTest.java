@@ -7,14 +7,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.Codec;
 import io.quorate.CommandFailedException;
-import io.quorate.Entry;
 import io.quorate.OutcomeUnknownException;
 import io.quorate.ReadConsistency;
 import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
-import io.quorate.testing.Simulation;
+import io.quorate.runtime.hook.Rules;
 import io.quorate.testing.TestCluster;
-import io.quorate.testing.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,7 +20,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
-import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -34,6 +31,7 @@ class TypedServiceTest {
   static final class Jobs {
     final List<String> waiting = new ArrayList<>();
     TreeSet<String> done = new TreeSet<>();
+    final List<Ring> rings = new ArrayList<>();
   }
 
   sealed interface Command<R extends @Nullable Object> extends TypedCommand<Jobs, R> {}
@@ -84,6 +82,7 @@ class TypedServiceTest {
 
   static final class Ring {
     final List<Ring> next = new ArrayList<>();
+    int visits;
   }
 
   record Cyclic() implements Command<Ring> {
@@ -107,6 +106,20 @@ class TypedServiceTest {
     @Override
     public Optional<String> answer(Jobs jobs) {
       return jobs.done.stream().findFirst();
+    }
+  }
+
+  record AddRing() implements Command<Boolean> {
+    @Override
+    public Boolean apply(Jobs jobs, CommandContext context) {
+      return jobs.rings.add(new Ring());
+    }
+  }
+
+  record Visit() implements Question<Integer> {
+    @Override
+    public Integer answer(Jobs jobs) {
+      return ++jobs.rings.get(0).visits;
     }
   }
 
@@ -212,73 +225,51 @@ class TypedServiceTest {
             () -> SERVICE.remoteQuery.question().decode(Bytes.utf8("{\"@type\":\"Finish\"}")));
   }
 
-  private static void assertReported(
-      String text, BiConsumer<TestCluster<?, ?, ?>, Caller<Jobs>> test) {
-    assertThatThrownBy(() -> run(test::accept))
-        .isInstanceOf(AssertionError.class)
-        .hasMessageContaining(text);
-  }
-
   @Test
-  void theUsualMistakesFailTheTestUnasked() {
-    assertReported(
-        "FailLate changes the state before it refuses",
-        (cluster, jobs) ->
-            jobs.call(new FailLate(true)).exceptionally(failure -> 0L).join());
-    assertReported(
-        "FailLate changes the state before it throws",
-        (cluster, jobs) ->
-            jobs.call(new FailLate(false)).exceptionally(failure -> 0L).join());
-    assertReported("Take changes the state although it is a query", (cluster, jobs) -> {
+  void theUsualMistakesLeaveNoTrace() {
+    run((cluster, jobs) -> {
       jobs.call(new Submit("a")).join();
-      jobs.query(new Take()).join();
+      assertThatThrownBy(() -> cluster.await(jobs.call(new FailLate(true))))
+          .isInstanceOf(RefusedException.class);
+      assertThatThrownBy(() -> cluster.await(jobs.call(new FailLate(false))))
+          .isInstanceOf(CommandFailedException.class);
+      assertThatThrownBy(() -> cluster.await(jobs.call(new Reverse())))
+          .isInstanceOf(CommandFailedException.class)
+          .hasMessageContaining("Jobs.done");
+      assertThatThrownBy(() -> cluster.await(jobs.call(new Cyclic())))
+          .isInstanceOf(CommandFailedException.class)
+          .hasMessageContaining("Ring.next");
+      assertThat(jobs.query(new Take()).join()).isEqualTo("a");
+      assertThat(jobs.query(new Waiting()).join()).containsExactly("a");
+      assertThat(cluster.checkStateMachine()).isEmpty();
     });
-    assertReported(
-        "can take no snapshot", (cluster, jobs) -> jobs.call(new Reverse()).join());
   }
 
   @Test
-  void aResultThatCannotBeEncodedDoesNotFailItsCommand() {
-    assertReported("Cyclic has a result that cannot be encoded", (cluster, jobs) -> {
-      assertThatThrownBy(() -> cluster.await(jobs.call(new Cyclic())))
-          .isInstanceOfSatisfying(
-              OutcomeUnknownException.class,
-              lost -> assertThat(lost.isHandled()).isTrue());
-      assertThat(jobs.query(new Waiting()).join()).containsExactly("cyclic");
-    });
+  void aQueryThatAssignsANestedFieldFailsTheTestUnasked() {
+    assertThatThrownBy(() -> run((cluster, jobs) -> {
+          jobs.call(new AddRing()).join();
+          jobs.query(new Visit()).join();
+        }))
+        .isInstanceOf(AssertionError.class)
+        .hasMessageContaining("Visit changes an object in the state although it is a query");
+  }
+
+  @Test
+  void aResultThatCannotBeDecodedHasAnUnknownOutcome() {
     assertThatThrownBy(() -> SERVICE.resultOf(new Reverse(), Bytes.utf8("[]")))
         .isInstanceOf(OutcomeUnknownException.class);
-  }
-
-  @Test
-  void theSimulationReportsAMistakeToo() {
-    var workload = new Workload<TypedCommand<Jobs, ?>, Bytes, TypedStateMachine<Jobs>>() {
-      @Override
-      public TypedStateMachine<Jobs> stateMachine() {
-        return SERVICE.newStateMachine();
-      }
-
-      @Override
-      public Codec<TypedCommand<Jobs, ?>> codec() {
-        return SERVICE.commandCodec();
-      }
-
-      @Override
-      public TypedCommand<Jobs, ?> command(RandomGenerator random, long number) {
-        return new FailLate(true);
-      }
-    };
-    assertThat(
-            Simulation.of(workload).nodes(3).seeds(1, 1).run().failures().get(0).what())
-        .contains("FailLate changes the state before it refuses");
+    assertThatThrownBy(() -> SERVICE.resultOf(new Cyclic(), Bytes.utf8("?")))
+        .isInstanceOfSatisfying(
+            OutcomeUnknownException.class, lost -> assertThat(lost.isHandled()).isTrue());
   }
 
   @Test
   void theBytesOfRepliesAreFrozen() {
-    var machine = SERVICE.newStateMachine();
+    var replica = new BareReplica<>(SERVICE, Rules.PREVIEW_9);
     assertThat(List.<TypedCommand<Jobs, ?>>of(
             new Finish(), new Submit("a"), new Finish(), new Cyclic()))
-        .map(command -> machine.apply(new Entry<>(1, 1, command)).toUtf8())
+        .map(replica::apply)
         .containsExactly("!no job", "[\"a\"]", "null", "?");
     assertThat(SERVICE.remoteQuery.name()).isEqualTo("typed");
   }

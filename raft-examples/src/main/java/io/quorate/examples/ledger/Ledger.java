@@ -42,7 +42,7 @@ final class Ledger {
   record Transfer(String from, String to, long cents) implements Command<Moved> {
     @Override
     public Moved apply(Ledger ledger, CommandContext context) {
-      ledger.requireFunds(from, cents); // Check everything before the first change.
+      ledger.requireFunds(from, cents);
       ledger.balance(to);
       return new Moved(ledger.add(from, -cents), ledger.add(to, cents));
     }

@@ -72,7 +72,7 @@ final class LedgerProcesses implements AutoCloseable {
   }
 
   void assertSound(String id) {
-    assertThat(server(id).output()).doesNotContain("differ", "has stopped", "nothing is undone");
+    assertThat(server(id).output()).doesNotContain("differ", "has stopped");
   }
 
   private ChildProcess server(String id) {

@@ -9,6 +9,8 @@ import com.fasterxml.jackson.annotation.JsonFilter;
 import com.fasterxml.jackson.annotation.JsonManagedReference;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -19,15 +21,16 @@ import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
 import com.fasterxml.jackson.databind.deser.ValueInstantiator;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.AnnotatedWithParams;
-import com.fasterxml.jackson.databind.introspect.AnnotationMap;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import java.lang.annotation.Annotation;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +43,10 @@ public final class Binding {
       JsonManagedReference.class,
       JsonProperty.class,
       JsonPropertyDescription.class);
+
+  /** The annotations of a field that concern only the JSON of its value. */
+  private static final Set<Class<?>> OF_VALUE =
+      Set.of(JsonDeserialize.class, JsonSerialize.class, JsonSubTypes.class, JsonTypeInfo.class);
 
   private static final List<Class<? extends Annotation>> OWN_FORMAT =
       List.of(JsonAppend.class, JsonDeserialize.class, JsonFilter.class, JsonSerialize.class);
@@ -57,11 +64,16 @@ public final class Binding {
 
   private final boolean isFieldwise;
 
+  /** The names of the fields whose values have formats of their own. */
+  private final Set<String> formatted = new HashSet<>();
+
+  private final BeanDescription reading;
+
   /** Creates the binding of a class whose stored fields are these parts. */
   Binding(ObjectMapper mapper, JavaType type, List<Layout.Part> parts) {
     this.parts = parts;
     BeanDescription writing = mapper.getSerializationConfig().introspect(type);
-    BeanDescription reading = mapper.getDeserializationConfig().introspect(type);
+    reading = mapper.getDeserializationConfig().introspect(type);
     ValueInstantiator maker = TypeRules.instantiatorOf(mapper, type);
     List<String> names = parts.stream().map(part -> nameOf(part, writing)).toList();
     List<SettableBeanProperty> parameters = maker.canCreateFromObjectWith()
@@ -72,6 +84,11 @@ public final class Binding {
     boolean hasMarks = parts.stream().anyMatch(part -> part.since() != null);
     blank = creator == null && hasMarks ? reading.instantiateBean(true) : null;
 
+    for (BeanDescription bean : List.of(writing, reading)) {
+      bean.findProperties().stream()
+          .filter(property -> annotationsOf(property).anyMatch(OF_VALUE::contains))
+          .forEach(property -> formatted.add(property.getInternalName()));
+    }
     long written = parts.stream().filter(part -> !part.isBackReference()).count();
     isFieldwise = (creator != null || maker.canCreateUsingDefault())
         && !maker.canCreateUsingDelegate()
@@ -118,19 +135,35 @@ public final class Binding {
         || bean.findAnySetterAccessor() != null
         || TransientContentCheck.hidesContent(bean)
         || bean.findProperties().stream()
-            .map(BeanPropertyDefinition::getPrimaryMember)
-            .anyMatch(member -> member != null && hasOwnFormat(member));
+            .flatMap(Binding::annotationsOf)
+            .anyMatch(each -> !NAMING.contains(each) && !OF_VALUE.contains(each));
   }
 
-  private static boolean hasOwnFormat(AnnotatedMember member) {
-    AnnotationMap all = member.getAllAnnotations();
-    return all != null
-        && StreamSupport.stream(all.annotations().spliterator(), false)
-            .anyMatch(
-                each -> StoredFields.applies(each) && !NAMING.contains(each.annotationType()));
+  /** Returns the types of a property's annotations that Jackson obeys here. */
+  private static Stream<Class<?>> annotationsOf(BeanPropertyDefinition property) {
+    AnnotatedMember member = property.getPrimaryMember();
+    return Stream.ofNullable(member == null ? null : member.getAllAnnotations())
+        .flatMap(all -> StreamSupport.stream(all.annotations().spliterator(), false))
+        .filter(StoredFields::applies)
+        .map(Annotation::annotationType);
   }
 
-  /** Returns whether the JSON has each stored field by its declared type, and nothing else. */
+  /** Returns whether an annotation decides the JSON of a field's value. */
+  public boolean hasOwnFormat(Layout.Part part) {
+    return formatted.contains(part.field().getName());
+  }
+
+  /** Returns whether any field has such an annotation. */
+  public boolean hasOwnFormats() {
+    return !formatted.isEmpty();
+  }
+
+  /** Returns a new object from the constructor without parameters, or null if there is none. */
+  public @Nullable Object createBlank() {
+    return reading.instantiateBean(true);
+  }
+
+  /** Returns whether the JSON has each stored field, and nothing else. */
   public boolean isFieldwise() {
     return isFieldwise;
   }

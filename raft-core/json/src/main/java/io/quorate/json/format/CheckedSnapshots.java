@@ -4,6 +4,7 @@ package io.quorate.json.format;
 import io.quorate.StateMachine.Capture;
 import io.quorate.json.JsonSharing;
 import io.quorate.json.JsonStateMachine;
+import io.quorate.runtime.hook.Rules;
 import io.quorate.runtime.worker.LargeStack;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -51,18 +52,21 @@ public final class CheckedSnapshots<S> {
    * @param hasDigest whether the state machine uses {@link StoredJson#digest}
    */
   public Capture capture(S state, boolean hasDigest) {
-    return capture(state, hasDigest, bytes -> {});
+    return capture(state, hasDigest, Standard.PLAIN);
   }
 
-  /** Captures a state, and shows its JSON at once. */
-  Capture capture(S state, boolean hasDigest, Consumer<byte[]> onJson) {
+  /** Captures a typed state, which has a digest. */
+  public Capture capture(S state, Rules rules) {
+    return capture(state, true, rules == Rules.CURRENT ? Standard.TRACKED : Standard.PLAIN);
+  }
+
+  private Capture capture(S state, boolean hasDigest, Standard standard) {
     byte[] bytes = write(state);
-    onJson.accept(bytes);
-    Object image = json.image(state, sharing, hasDigest);
+    Object image = json.image(state, standard, sharing, hasDigest);
     return out -> out.write(LargeStack.repeatOnOverflow(() -> {
-      Object copy = json.image(read(bytes), sharing, hasDigest);
-      if (compare(image, copy) != null) {
-        throw new IllegalStateException(differences(image, copy).stream()
+      Object copy = json.image(read(bytes, standard), standard, sharing, hasDigest);
+      if (compare(image, copy, standard) != null) {
+        throw new IllegalStateException(differences(image, copy, standard).stream()
             .map(CheckedSnapshots::text)
             .collect(Collectors.joining(" Also, ")));
       }
@@ -78,9 +82,11 @@ public final class CheckedSnapshots<S> {
    */
   public @Nullable S copyOfEmpty(S empty, Consumer<String> problems) {
     try {
-      S copy = read(write(empty));
-      for (Difference each :
-          differences(json.image(empty, sharing, false), json.image(copy, sharing, false))) {
+      S copy = read(write(empty), Standard.PLAIN);
+      for (Difference each : differences(
+          json.image(empty, Standard.PLAIN, sharing, false),
+          json.image(copy, Standard.PLAIN, sharing, false),
+          Standard.PLAIN)) {
         problems.accept(each.text("state") + " If a server has run with this declaration, its"
             + " state had " + each.arrival() + " there, so start with that to keep the state.");
       }
@@ -91,14 +97,16 @@ public final class CheckedSnapshots<S> {
     }
   }
 
-  private List<Difference> differences(@Nullable Object image, @Nullable Object copy) {
-    return new ImageComparison(sharing, path -> {}).all(image, copy);
+  private List<Difference> differences(
+      @Nullable Object image, @Nullable Object copy, Standard standard) {
+    return new ImageComparison(standard, sharing, path -> {}).all(image, copy);
   }
 
   /** Returns the first difference. If there is none, it warns of the shared values. */
-  private @Nullable Difference compare(@Nullable Object image, @Nullable Object copy) {
+  private @Nullable Difference compare(
+      @Nullable Object image, @Nullable Object copy, Standard standard) {
     Set<String> paths = new LinkedHashSet<>();
-    ImageComparison comparison = new ImageComparison(sharing, path -> {
+    ImageComparison comparison = new ImageComparison(standard, sharing, path -> {
       if (paths.size() < MAX_REPORTED_PATHS) {
         paths.add("state" + path);
       }
@@ -128,9 +136,10 @@ public final class CheckedSnapshots<S> {
     }
   }
 
-  private S read(byte[] bytes) {
+  private S read(byte[] bytes, Standard standard) {
     try {
-      return json.decode(new ByteArrayInputStream(bytes));
+      return json.decode(
+          new ByteArrayInputStream(bytes), standard == Standard.TRACKED ? Rules.CURRENT : null);
     } catch (IOException e) {
       throw failure(e);
     } catch (IllegalArgumentException e) {

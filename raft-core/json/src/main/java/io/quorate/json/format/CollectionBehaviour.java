@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.json.format;
 
+import io.quorate.json.store.Store;
+import io.quorate.json.store.Tracked;
 import java.io.Serializable;
 import java.lang.reflect.Method;
 import java.util.Collection;
@@ -30,11 +32,16 @@ import org.jspecify.annotations.Nullable;
  * restore takes the class from the declared type.
  *
  * @param capacity the most elements of a bounded queue, or 0
+ * @param isTracked whether the collection is part of a typed state
  */
-record CollectionBehaviour(
-    Class<?> type, Order order, @Nullable Comparator<?> comparator, long capacity) {
+public record CollectionBehaviour(
+    Class<?> type,
+    Order order,
+    @Nullable Comparator<?> comparator,
+    long capacity,
+    boolean isTracked) {
   /** The order of the elements. All but the first two belong to sets and maps. */
-  enum Order {
+  public enum Order {
     SEQUENCE,
     HEAP,
     /** The program must not depend on the order. */
@@ -91,7 +98,7 @@ record CollectionBehaviour(
     @Override
     protected Boolean computeValue(Class<?> type) {
       String base = Reflection.hierarchy(type)
-          .filter(JdkValues::isOfJdk)
+          .filter(each -> JdkValues.isOfJdk(each) && !Store.isOwn(each))
           .findFirst()
           .orElseThrow()
           .getName();
@@ -110,10 +117,30 @@ record CollectionBehaviour(
     }
     Comparator<?> comparator = comparatorOf(value);
     return new CollectionBehaviour(
-        withoutInitializer(value.getClass()),
+        classOf(value),
         orderOf(value),
         Comparator.naturalOrder().equals(comparator) ? null : comparator,
-        capacityOf(value));
+        capacityOf(value),
+        value instanceof Tracked);
+  }
+
+  /** Returns the behaviour that a conversion must keep, which a wrapper's comparator is part of. */
+  static CollectionBehaviour beforeConversion(Object value) {
+    if (!CollectionUnwrapper.isWrapper(value.getClass())) {
+      return of(value);
+    }
+    CollectionUnwrapper.Content content = CollectionUnwrapper.unwrap(value);
+    return of(
+        content.isReadOnly() && !hasComparator(content.collection())
+            ? value
+            : content.collection());
+  }
+
+  /** Returns the class of a collection as the application knows it. */
+  static Class<?> classOf(Object value) {
+    return value instanceof Tracked
+        ? value.getClass().getSuperclass()
+        : withoutInitializer(value.getClass());
   }
 
   /**
@@ -123,14 +150,15 @@ record CollectionBehaviour(
   static CollectionBehaviour inTransit(Object value) {
     Object inner = CollectionUnwrapper.innermost(value);
     return new CollectionBehaviour(
-        value.getClass(),
+        classOf(value),
         isHashTable(inner) ? Order.ANY : Order.SEQUENCE,
         hasComparator(inner) ? comparatorOf(inner) : null,
-        0);
+        0,
+        inner instanceof Tracked);
   }
 
   /** Returns whether the order of a set or a map is an accident of its hash codes. */
-  static boolean isHashTable(Object value) {
+  public static boolean isHashTable(Object value) {
     Object inner = CollectionUnwrapper.innermost(value);
     return HASH_TABLES.get(inner.getClass());
   }
@@ -147,7 +175,8 @@ record CollectionBehaviour(
     return isInitializer ? type.getSuperclass() : type;
   }
 
-  static boolean isUnmodifiable(Class<?> type) {
+  /** Returns whether the collections of a class reject every change. */
+  public static boolean isUnmodifiable(Class<?> type) {
     return UNMODIFIABLE.get(type);
   }
 
@@ -161,18 +190,19 @@ record CollectionBehaviour(
   }
 
   /** Returns whether a collection shows a part of another, like the keys of a map. */
-  static boolean isView(Object value) {
+  public static boolean isView(Object value) {
     if (value instanceof ConcurrentHashMap.KeySetView<?, ?> keys) {
       return keys.getMappedValue() == null; // The result of newKeySet() has the same class.
     }
-    return isViewClass(value.getClass());
+    return isViewClass(value.getClass()) || (Store.isView(value) && !(value instanceof Tracked));
   }
 
-  private static boolean isViewClass(Class<?> type) {
+  /** Returns whether all collections of a class are such views. */
+  public static boolean isViewClass(Class<?> type) {
     return JdkValues.isOfJdk(type)
         && !Serializable.class.isAssignableFrom(type)
         && !isUnmodifiable(type)
-        && type.isMemberClass();
+        && (type.isMemberClass() || Store.isOwn(type));
   }
 
   private static Order orderOf(Object value) {
@@ -193,9 +223,17 @@ record CollectionBehaviour(
     return isHeap(value) ? Order.HEAP : Order.SEQUENCE;
   }
 
+  /** Returns whether a collection moves each entry that is read to its end. */
+  public static boolean hasAccessOrder(Object collection) {
+    return collection instanceof LinkedHashMap<?, ?> map && movesOnAccess(map);
+  }
+
   /** No method tells the order, so this one tries it on a clone. */
   @SuppressWarnings({"unchecked", "NonApiType"})
-  private static boolean hasAccessOrder(LinkedHashMap<?, ?> map) {
+  private static boolean movesOnAccess(LinkedHashMap<?, ?> map) {
+    if (map instanceof Tracked) {
+      return false;
+    }
     Map<Object, Object> clone = (Map<Object, Object>) map.clone();
     if (clone.size() < 2) {
       if (map.getClass() != LinkedHashMap.class) {
@@ -214,7 +252,8 @@ record CollectionBehaviour(
     return comparator != null && !Comparator.naturalOrder().equals(comparator);
   }
 
-  private static @Nullable Comparator<?> comparatorOf(Object value) {
+  /** Returns the comparator of a sorted collection or a heap, or null. */
+  public static @Nullable Comparator<?> comparatorOf(Object value) {
     if (value instanceof SortedSet<?> set) {
       return set.comparator();
     } else if (value instanceof SortedMap<?, ?> map) {
@@ -263,13 +302,25 @@ record CollectionBehaviour(
             + ". Declare its exact class, or copy it into a plain collection of the declared type.";
   }
 
+  /**
+   * Returns whether a restore converts what a constructor has made into this tracked collection.
+   */
+  boolean isConversionOf(CollectionBehaviour made) {
+    return isTracked
+        && !made.isTracked
+        && made.isReplaceable()
+        && isAlike(comparator, made.comparator)
+        && (order == made.order || (order == Order.INSERTION && made.order == Order.ANY));
+  }
+
   /** Returns what the receiver's copy of a collection lacks and the remedy, or null. */
   @Nullable
   String lossInTransit(CollectionBehaviour copy, int size, DeclaredType declared) {
     if (!isAlike(comparator, copy.comparator)) {
       return "it loses its comparator. To keep the order, copy it into an ArrayList, a"
           + " LinkedHashSet or a LinkedHashMap, and declare a List, a Set or a Map.";
-    } else if (order != Order.ANY && copy.order == Order.ANY && size > 1) {
+    } else if (order != Order.ANY && copy.order == Order.ANY && size > 1 && !isTracked) {
+      // A state keeps each hash table in an order, which nobody has asked for.
       return "it loses its order in a " + copy.type.getName() + ". Declare a Set or a Map.";
     }
     // A subclass of a class such as ArrayList has its fields beside the elements.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.json.format;
 
+import io.quorate.json.store.SerialForm;
 import java.io.IOException;
 import java.io.ObjectOutputStream;
 import java.io.OutputStream;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * their siblings. Reflection cannot read their fields, but serialization shows each object that
  * they refer to. Nothing is stored or deserialized.
  */
-final class CollectionUnwrapper extends ObjectOutputStream {
+public final class CollectionUnwrapper extends ObjectOutputStream {
   private final Object outermost;
   private @Nullable Object wrapped;
   private boolean isReadOnly;
@@ -24,7 +25,7 @@ final class CollectionUnwrapper extends ObjectOutputStream {
    *
    * @param isReadOnly whether any of its wrappers forbids changes
    */
-  record Content(Object collection, boolean isReadOnly) {}
+  public record Content(Object collection, boolean isReadOnly) {}
 
   private CollectionUnwrapper(Object outermost) throws IOException {
     super(OutputStream.nullOutputStream());
@@ -32,14 +33,15 @@ final class CollectionUnwrapper extends ObjectOutputStream {
     enableReplaceObject(true);
   }
 
-  static boolean isWrapper(Class<?> type) {
+  /** Returns whether a class only guards another collection. */
+  public static boolean isWrapper(Class<?> type) {
     return isReadOnly(type)
         || type.getName().startsWith("java.util.Collections$Synchronized")
         || type.getName().startsWith("java.util.Collections$Checked");
   }
 
   /** Returns whether a class is that of {@code newSetFromMap}, which unwraps to its map. */
-  static boolean isSetFromMap(Class<?> type) {
+  public static boolean isSetFromMap(Class<?> type) {
     return type.getName().equals("java.util.Collections$SetFromMap");
   }
 
@@ -55,7 +57,8 @@ final class CollectionUnwrapper extends ObjectOutputStream {
     return inner != value && isSetFromMap(inner.getClass()) ? innermost(inner) : inner;
   }
 
-  static Content unwrap(Object wrapper) {
+  /** Returns the collection behind a wrapper. */
+  public static Content unwrap(Object wrapper) {
     try (CollectionUnwrapper out = new CollectionUnwrapper(wrapper)) {
       out.writeObject(wrapper);
       return new Content(out.wrapped == null ? wrapper : out.wrapped, out.isReadOnly);
@@ -71,8 +74,9 @@ final class CollectionUnwrapper extends ObjectOutputStream {
       isReadOnly |= isReadOnly(next.getClass());
       return next;
     }
-    if (wrapped == null && (next instanceof Collection || next instanceof Map)) {
-      wrapped = next;
+    Object collection = next instanceof SerialForm tracked ? tracked.shell() : next;
+    if (wrapped == null && (collection instanceof Collection || collection instanceof Map)) {
+      wrapped = collection;
     }
     return null;
   }

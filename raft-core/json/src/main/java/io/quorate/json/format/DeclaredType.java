@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
 import com.fasterxml.jackson.databind.type.TypeFactory;
+import io.quorate.runtime.hook.Rules;
 import java.io.IOException;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.AnnotatedElement;
@@ -22,6 +23,7 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,7 +31,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The declared type of a field or an element, with a layout for each class that occurs there. */
-final class DeclaredType {
+public final class DeclaredType {
   /** The classes whose values all come back equal from their own declared type. */
   private static final Set<Class<?>> SCALARS = Set.of(
       Boolean.class,
@@ -65,6 +67,7 @@ final class DeclaredType {
   private final boolean isImmutable;
 
   private volatile @Nullable Boolean keepsNull;
+  private final Map<Boolean, Optional<CollectionBehaviour>> restored = new ConcurrentHashMap<>(2);
 
   private DeclaredType(ObjectMapper mapper, JavaType type, Map<JavaType, DeclaredType> all) {
     this.mapper = mapper;
@@ -107,13 +110,23 @@ final class DeclaredType {
   }
 
   /** Returns whether a value is a string, a number or the like, and declared as such. */
-  boolean isScalar(Object value) {
+  public boolean isScalar(Object value) {
     return value.getClass() == scalar
         || (value instanceof Enum<?> constant && constant.getDeclaringClass() == scalar);
   }
 
+  /** Returns whether every value of this type is immutable, and comes back alike. */
+  public boolean isTrivial() {
+    return scalar != null && scalar != byte[].class && scalar != BigDecimal.class;
+  }
+
+  /** Returns this type with the class that an annotation has chosen for it. */
+  public DeclaredType as(Class<?> chosen) {
+    return of(specialized(mapper, type, chosen));
+  }
+
   /** Returns whether nothing can change in any value of this type. */
-  boolean isImmutable() {
+  public boolean isImmutable() {
     return isImmutable;
   }
 
@@ -131,6 +144,28 @@ final class DeclaredType {
     return known;
   }
 
+  /** Returns the behaviour of the collection or the map that a restore creates here, or null. */
+  @Nullable
+  CollectionBehaviour restored(boolean isMap) {
+    return restored
+        .computeIfAbsent(
+            isMap, any -> Optional.ofNullable(createEmpty(isMap)).map(CollectionBehaviour::of))
+        .orElse(null);
+  }
+
+  /** Returns the empty collection or map of a restore under the current rules, or null. */
+  public @Nullable Object createEmpty(boolean isMap) {
+    try {
+      Object empty = mapper
+          .readerFor(type)
+          .withAttribute(Rules.class, Rules.CURRENT)
+          .readValue(isMap ? "{}" : "[]");
+      return (isMap ? empty instanceof Map : empty instanceof Collection) ? empty : null;
+    } catch (IOException | RuntimeException e) {
+      return null;
+    }
+  }
+
   /** Returns whether a restore creates this class, by the declaration or by a sealed type. */
   boolean names(Class<?> actual) {
     return !Reflection.hasAnnotation(actual, JsonTypeInfo.class)
@@ -146,7 +181,8 @@ final class DeclaredType {
             && Stream.of(type.getPermittedSubclasses()).anyMatch(each -> permits(each, actual)));
   }
 
-  Layout layoutOf(Object value) {
+  /** Returns the layout of a value of this type. */
+  public Layout layoutOf(Object value) {
     Layout layout = layouts.get(value.getClass());
     if (layout == null) {
       layout = new Layout(this, value);

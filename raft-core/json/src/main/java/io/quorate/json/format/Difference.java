@@ -17,7 +17,13 @@ import org.jspecify.annotations.Nullable;
  */
 public record Difference(
     String path, String reason, @Nullable String arrival) {
-  private static final String NULL_KEY =
+  /** The reason for a value that nests too deeply. */
+  public static final String TOO_DEEP =
+      "it has a cycle, or more than " + Mappers.MAX_DEPTH + " levels. Keep the objects in a"
+          + " list or a map, and let them refer to each other by keys.";
+
+  /** The reason for the key null. */
+  public static final String NULL_KEY =
       "a map has the key null, which JSON lacks. Refuse null in validate(), or use another key.";
 
   /** Returns the place and the reason of a failure to write or to read a value. */
@@ -47,8 +53,7 @@ public record Difference(
     } else if (text.startsWith("Null key")) {
       return NULL_KEY;
     } else if (text.contains("nesting depth") || text.contains("self-reference")) {
-      return "it has a cycle, or more than " + Mappers.MAX_DEPTH + " levels. Keep the objects in a"
-          + " list or a map, and let them refer to each other by keys.";
+      return TOO_DEEP;
     } else if (failure instanceof ValueInstantiationException && failure.getCause() != null) {
       return "its constructor rejects the values that it has now, with a "
           + failure.getCause().getClass().getName()

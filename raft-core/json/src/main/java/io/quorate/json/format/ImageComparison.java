@@ -31,6 +31,7 @@ final class ImageComparison {
       + " or a constructor that changes it, use a type that docs/use/json.md lists, such as Instant,"
       + " or make the field transient.";
 
+  private final Standard standard;
   private final boolean isInTransit;
   private final JsonSharing sharing;
   private final Consumer<String> onSharedValue;
@@ -45,20 +46,16 @@ final class ImageComparison {
   private final Set<String> known = new HashSet<>();
 
   /** Creates a comparison that reports the path of each shared value that deserves a warning. */
-  ImageComparison(JsonSharing sharing, Consumer<String> onSharedValue) {
-    this(false, sharing, onSharedValue);
-  }
-
-  private ImageComparison(
-      boolean isInTransit, JsonSharing sharing, Consumer<String> onSharedValue) {
-    this.isInTransit = isInTransit;
+  ImageComparison(Standard standard, JsonSharing sharing, Consumer<String> onSharedValue) {
+    this.standard = standard;
+    isInTransit = standard == Standard.TRANSIT;
     this.sharing = sharing;
     this.onSharedValue = onSharedValue;
   }
 
   /** Creates a comparison for the images of {@link StateImage#inTransit}. */
   static ImageComparison inTransit() {
-    return new ImageComparison(true, JsonSharing.ALLOW, path -> {});
+    return new ImageComparison(Standard.TRANSIT, JsonSharing.ALLOW, path -> {});
   }
 
   /** Returns the first differences, so that one repair can mend all of them. */
@@ -148,7 +145,7 @@ final class ImageComparison {
             + "." + first.getName()
             + ", and comes back as two objects. Store it once and refer to it"
             + " by a key. If it never changes, make it immutable, for example with List.copyOf in"
-            + " the constructor of a record, or pass JsonSharing.ALLOW to JsonStateMachine. In a typed"
+            + " the constructor of a record, or pass JsonSharing.ALLOW. In a typed"
             + " service, declare an index transient, and rebuild it in withSetup.",
         shared);
   }
@@ -164,7 +161,12 @@ final class ImageComparison {
     if (image instanceof Enum<?> constant) {
       return constant.getDeclaringClass();
     }
-    return image instanceof Node node ? node.layout().type : image.getClass();
+    if (image instanceof Node node) {
+      return node.content() instanceof CollectionBehaviour behaviour
+          ? behaviour.type()
+          : node.layout().type;
+    }
+    return image.getClass();
   }
 
   private boolean isAlike(Node live, Node copy) {
@@ -186,12 +188,14 @@ final class ImageComparison {
       DeclaredType declared = copy.layout().declared;
       String loss = isInTransit
           ? one.lossInTransit(other, live.elements().length / width(live), declared)
-          : one.lossIn(other, declared);
+          : standard != Standard.PLAIN && one.isConversionOf(other)
+              ? null
+              : one.lossIn(other, declared);
       boolean canGoOn = live.fields().length == copy.fields().length && !known.isEmpty();
       if (loss != null && !(canGoOn && known.contains(path()))) {
         return here(loss, copy);
       }
-      hasOrder = one.order() != Order.ANY;
+      hasOrder = one.order() != Order.ANY && other.order() != Order.ANY;
     } else if (!Objects.deepEquals(live.content(), copy.content())) {
       return here(OTHER_VALUE, copy);
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.json.format;
 
+import io.quorate.json.store.Store;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.InetAddress;
@@ -17,7 +18,7 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 
 /** What is known about the values of the JDK, whose fields reflection cannot read. */
-final class JdkValues {
+public final class JdkValues {
   private static final Set<Class<?>> IMMUTABLE = Set.of(
       Boolean.class,
       Byte.class,
@@ -37,15 +38,18 @@ final class JdkValues {
 
   private JdkValues() {}
 
-  static boolean isOfJdk(Class<?> type) {
+  /** Returns whether a class is one of the JDK, or stands in for one in a tracked state. */
+  public static boolean isOfJdk(Class<?> type) {
     ClassLoader loader = type.getClassLoader();
-    return loader == null || loader.equals(ClassLoader.getPlatformClassLoader());
+    return loader == null
+        || loader.equals(ClassLoader.getPlatformClassLoader())
+        || Store.isOwn(type);
   }
 
   /**
    * Returns whether the values of a class never change, and {@code equals} compares all of them.
    */
-  static boolean isImmutable(Class<?> type) {
+  public static boolean isImmutable(Class<?> type) {
     return IMMUTABLE.contains(type)
         || (type.getPackageName().equals("java.time") && !type.isArray());
   }
@@ -81,7 +85,7 @@ final class JdkValues {
 
   /** Returns the content of a value, without what only later changes would show. */
   @SuppressWarnings({"JavaUtilDate", "JavaInstantGetSecondsGetNano"})
- static Content contentOf(Object value) {
+  static Content contentOf(Object value) {
     if (value instanceof ByteBuffer buffer) {
       return new Content(
           ByteBuffer.class, text(ByteBuffer.allocate(buffer.remaining()).put(buffer.duplicate())));

@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
  * The parts of the values of one class in one {@link DeclaredType}. They come from reflection and
  * not from Jackson, so they include what the JSON lacks.
  */
-final class Layout {
+public final class Layout {
   /** What a value has besides the fields that classes outside the JDK declare. */
-  enum Kind {
+  public enum Kind {
     /** An immutable value of the JDK. */
     CONSTANT,
     ENUM,
@@ -44,7 +44,7 @@ final class Layout {
    *
    * @param isOmittedIfUnused whether null, 0 and empty count as alike
    */
-  record Part(
+  public record Part(
       Field field,
       DeclaredType type,
       long nameHash,
@@ -59,14 +59,14 @@ final class Layout {
 
   final Class<?> type;
   final DeclaredType declared;
-  final Kind kind;
-  final List<Part> fields;
+  public final Kind kind;
+  public final List<Part> fields;
 
   /** The declared type of the keys of a map or an entry. */
-  final DeclaredType keys;
+  public final DeclaredType keys;
 
   /** The declared type of the elements, or of the values of a map or an entry. */
-  final DeclaredType elements;
+  public final DeclaredType elements;
 
   /** The hash of the name of the class, or 0 if the declared type leaves no choice. */
   final long typeHash;
@@ -77,12 +77,12 @@ final class Layout {
   final boolean hasMutableField;
 
   /** JSON writes such an object only once, so it may be part of a cycle. */
-  final boolean hasIdentity;
+  public final boolean hasIdentity;
 
   /** Whether the class is one of the {@link ValueClasses}. */
-  final boolean isValue;
+  public final boolean isValue;
 
-  final boolean isDataClass;
+  public final boolean isDataClass;
 
   /**
    * Whether this is Kotlin's {@code ArrayDeque}, whose ring buffer is not {@code transient}. The
@@ -139,12 +139,12 @@ final class Layout {
   }
 
   /** Returns whether this is a record in which nothing can change. */
-  boolean isImmutable() {
+  public boolean isImmutable() {
     return type.isRecord() && fields.stream().allMatch(part -> part.type.isImmutable());
   }
 
   /** Throws an {@code IllegalStateException} if the module of the class hides its fields. */
-  void requireOpen() {
+  public void requireOpen() {
     if (whyClosed != null) {
       throw new IllegalStateException(whyClosed);
     }
@@ -155,7 +155,7 @@ final class Layout {
    *
    * @throws IllegalArgumentException if the annotations of the class contradict each other
    */
-  Binding binding() {
+  public Binding binding() {
     Binding known = binding;
     if (known == null) {
       ObjectMapper mapper = declared.mapper();
@@ -174,7 +174,8 @@ final class Layout {
         known = !JdkValues.isOfJdk(type)
             && declared.names(type)
             && !hasIdentity
-            && binding().isFieldwise();
+            && binding().isFieldwise()
+            && !binding().hasOwnFormats();
       } catch (IllegalArgumentException e) {
         known = false;
       }

@@ -19,8 +19,9 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /** The settings of Jackson that make up the stored format. */
-final class Mappers {
-  static final int MAX_DEPTH = 1000;
+public final class Mappers {
+  /** Number of levels to which objects and arrays may nest. */
+  public static final int MAX_DEPTH = 1000;
 
   private Mappers() {}
 
@@ -36,6 +37,7 @@ final class Mappers {
         .addModule(new SimpleModule("singletons").setDeserializerModifier(new Singletons()))
         .addModule(new SimpleModule("jdk").setDeserializerModifier(new SealedJdkTypes()))
         .addModule(DefaultValueFields.module())
+        .addModule(TrackedInstances.module())
         .addHandler(new DefaultValueFields())
         // A method such as isEmpty() is no part of the data.
         .visibility(PropertyAccessor.ALL, Visibility.NONE)

@@ -14,14 +14,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The reflection that several classes of the format need. */
-final class Reflection {
+public final class Reflection {
   private Reflection() {}
 
   /**
    * Makes a member accessible, and returns whether it could. An application must open its packages
    * to Jackson anyway, so it need not name this module.
    */
-  static <M extends AccessibleObject & Member> boolean open(M member) {
+  public static <M extends AccessibleObject & Member> boolean open(M member) {
     try {
       if (!member.trySetAccessible()) {
         ClassUtil.checkAndFixAccess(member, true);
@@ -33,7 +33,7 @@ final class Reflection {
   }
 
   /** Reads a field that is accessible. The owner of a static field is null. */
-  static @Nullable Object read(Field field, @Nullable Object owner) {
+  public static @Nullable Object read(Field field, @Nullable Object owner) {
     try {
       return field.get(owner);
     } catch (IllegalAccessException e) {
@@ -51,7 +51,7 @@ final class Reflection {
   }
 
   /** Returns a class and its superclasses, from the class upwards. */
-  static Stream<Class<?>> hierarchy(Class<?> type) {
+  public static Stream<Class<?>> hierarchy(Class<?> type) {
     return Stream.iterate(type, each -> each != null, Class::getSuperclass);
   }
 

@@ -82,8 +82,7 @@ final class StateImage {
     }
   }
 
-  /** Whether the value is sent and not stored, so that only its content and its order count. */
-  private final boolean isInTransit;
+  private final Standard standard;
 
   private final boolean allowsViews;
   private final boolean hasDigest;
@@ -93,21 +92,25 @@ final class StateImage {
   /** The collections behind unmodifiable wrappers. Several wrappers may share one. */
   private final IdentityHashMap<Object, List<Occurrence>> viewed = new IdentityHashMap<>();
 
-  private StateImage(boolean isInTransit, JsonSharing sharing, boolean hasDigest) {
-    this.isInTransit = isInTransit;
+  private StateImage(Standard standard, JsonSharing sharing, boolean hasDigest) {
+    this.standard = standard;
     this.hasDigest = hasDigest;
     allowsViews = sharing == JsonSharing.ALLOW;
   }
 
   /** Returns the image. For a state with a digest, it has everything that the digest reads. */
   static @Nullable Object of(
-      DeclaredType type, @Nullable Object state, JsonSharing sharing, boolean hasDigest) {
-    return new StateImage(false, sharing, hasDigest).image(type, state, null);
+      DeclaredType type,
+      @Nullable Object state,
+      Standard standard,
+      JsonSharing sharing,
+      boolean hasDigest) {
+    return new StateImage(standard, sharing, hasDigest).image(type, state, null);
   }
 
   /** Returns the image of a command, a query or a result. */
   static @Nullable Object inTransit(DeclaredType type, @Nullable Object value) {
-    return new StateImage(true, JsonSharing.ALLOW, false).image(type, value, null);
+    return new StateImage(Standard.TRANSIT, JsonSharing.ALLOW, false).image(type, value, null);
   }
 
   private @Nullable Object image(DeclaredType type, @Nullable Object value, @Nullable Field place) {
@@ -117,7 +120,7 @@ final class StateImage {
     Layout layout = type.layoutOf(value);
     if (layout.kind == Kind.CONSTANT || layout.kind == Kind.ENUM) {
       return value;
-    } else if (isInTransit) {
+    } else if (standard == Standard.TRANSIT) {
       return ofObject(layout, value, place);
     }
     layout.requireOpen();
@@ -187,7 +190,8 @@ final class StateImage {
     Object[] fields = new Object[layout.isKotlinDeque && !hasDigest ? 0 : layout.fields.size()];
     for (int i = 0; i < fields.length; i++) {
       Layout.Part part = layout.fields.get(i);
-      Object content = part.of(value);
+      Object content =
+          part.isBackReference() && standard == Standard.NEW_VALUE ? null : part.of(value);
       if (layout.isDataClass && content != null) {
         ancestors.enter();
         fields[i] = image(part.type(), content, part.field());
@@ -216,9 +220,14 @@ final class StateImage {
 
   private @Nullable Object content(Layout layout, Object value) {
     return switch (layout.kind) {
-      case OPAQUE -> isInTransit ? JdkValues.contentOf(value) : JdkValues.text(value);
+      case OPAQUE ->
+        standard == Standard.TRANSIT ? JdkValues.contentOf(value) : JdkValues.text(value);
       case COLLECTION, MAP ->
-        isInTransit ? CollectionBehaviour.inTransit(value) : CollectionBehaviour.of(value);
+        switch (standard) {
+          case TRANSIT -> CollectionBehaviour.inTransit(value);
+          case PLAIN -> CollectionBehaviour.of(value);
+          case TRACKED, NEW_VALUE -> CollectionBehaviour.beforeConversion(value);
+        };
       case PRIMITIVE_ARRAY -> {
         int length = Array.getLength(value);
         Object copy = Array.newInstance(layout.type.getComponentType(), length);

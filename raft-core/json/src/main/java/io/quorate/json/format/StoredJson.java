@@ -15,6 +15,7 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.quorate.Codec;
 import io.quorate.json.JsonSharing;
+import io.quorate.runtime.hook.Rules;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -81,7 +82,11 @@ public final class StoredJson<T> {
     writer = mapper.writerFor(root);
     sorting = writer.withAttribute(HashOrder.class, true);
     reader = mapper.readerFor(root);
-    skipping = reader
+    skipping = skipping(reader);
+  }
+
+  static ObjectReader skipping(ObjectReader reader) {
+    return reader
         .with(reader.getConfig().withNoProblemHandlers())
         .without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
   }
@@ -107,6 +112,11 @@ public final class StoredJson<T> {
     return new StoredJson<>(types -> root, LiteralReading::configure);
   }
 
+  /** Returns the declared type, with the layouts of its values. */
+  public DeclaredType declared() {
+    return declared;
+  }
+
   JsonMapper mapper() {
     return mapper;
   }
@@ -128,7 +138,7 @@ public final class StoredJson<T> {
   public T copyOf(T value) {
     if (value != null
         && declared.layoutOf(value).isImmutable()
-        && Exactness.holds(declared, value)) {
+        && Exactness.IN_TRANSIT.holds(declared, value)) {
       return value;
     }
     Codec<T> codec = codec();
@@ -140,7 +150,8 @@ public final class StoredJson<T> {
     Difference difference;
     try {
       json = sorting.writeValueAsBytes(value);
-      difference = Exactness.holds(declared, value) ? null : compare(value, json, receiver);
+      difference =
+          Exactness.IN_TRANSIT.holds(declared, value) ? null : compare(value, json, receiver);
     } catch (IOException | RuntimeException e) {
       throw new IllegalArgumentException("JSON would change " + explain(e, nameOf(value)), e);
     }
@@ -192,6 +203,23 @@ public final class StoredJson<T> {
         .compare(StateImage.inTransit(declared, value), StateImage.inTransit(declared, copy)));
   }
 
+  /**
+   * Returns the JSON of a result under the rules of preview 9, which has delivered all that its
+   * caller can read.
+   */
+  public byte[] writeReadable(T value) throws IOException {
+    byte[] json = sorting.writeValueAsBytes(value);
+    if (!Exactness.IN_TRANSIT.holds(declared, value)) {
+      try {
+        T unused = read(json);
+      } catch (UnrecognizedPropertyException e) {
+        // The field of a subclass would be lost, but that of a getter does no harm.
+        return encode(value, skipping);
+      }
+    }
+    return json;
+  }
+
   /** Returns the JSON of a value, without the checks of the codec. */
   public byte[] write(T value) throws IOException {
     return writer.writeValueAsBytes(value);
@@ -202,7 +230,8 @@ public final class StoredJson<T> {
     return read(reader, json);
   }
 
-  private T read(ObjectReader reader, byte[] json) throws IOException {
+  @SuppressWarnings("TypeParameterUnusedInFormals") // The reader has the type.
+  static <T> T read(ObjectReader reader, byte[] json) throws IOException {
     CharBuffer text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(json));
     try (var parser = reader.createParser(text.array(), 0, UnicodeSurrogates.unescape(text))) {
       return reader.readValue(parser);
@@ -212,9 +241,12 @@ public final class StoredJson<T> {
   /**
    * Decodes like the codec, without keeping the text in memory.
    *
+   * @param rules the rules of a typed state, whose collections are tracked, or null for plain ones
    * @throws IOException only if the stream fails
    */
-  public T decode(InputStream json) throws IOException {
+  public T decode(InputStream json, @Nullable Rules rules) throws IOException {
+    ObjectReader reader =
+        rules == null ? this.reader : this.reader.withAttribute(Rules.class, rules);
     Reader text = new InputStreamReader(json, StandardCharsets.UTF_8.newDecoder());
     try (var parser = reader.createParser(UnicodeSurrogates.unescaping(text))) {
       return reader.readValue(parser);
@@ -264,8 +296,8 @@ public final class StoredJson<T> {
   }
 
   @Nullable
-  Object image(T state, JsonSharing sharing, boolean hasDigest) {
-    return walking(() -> StateImage.of(declared, state, sharing, hasDigest));
+  Object image(T state, Standard standard, JsonSharing sharing, boolean hasDigest) {
+    return walking(() -> StateImage.of(declared, state, standard, sharing, hasDigest));
   }
 
   /** A cycle is a fault of the state, whereas an {@code Error} would stop the server. */

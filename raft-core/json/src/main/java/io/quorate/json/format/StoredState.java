@@ -4,10 +4,12 @@ package io.quorate.json.format;
 import io.quorate.StateMachine;
 import io.quorate.StateMachine.Capture;
 import io.quorate.json.JsonSharing;
-import io.quorate.model.Bytes;
+import io.quorate.runtime.hook.Rules;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
+import java.io.UncheckedIOException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +55,24 @@ public final class StoredState<S> {
     return snapshots.copyOfEmpty(empty, problems);
   }
 
+  /** Returns the JSON of a state that has been checked. */
+  public byte[] write(S state) {
+    try {
+      return json.write(state);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns the typed state that this JSON has. */
+  public S read(byte[] bytes, Rules rules) {
+    try {
+      return json.decode(new ByteArrayInputStream(bytes), rules);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   /** Returns a hash of all values in a state. */
   public long digest(S state) {
     hasDigest = true;
@@ -64,9 +84,9 @@ public final class StoredState<S> {
     return snapshots.capture(state, usesDigest(machine));
   }
 
-  /** Captures the state of a state machine that always has a digest, and shows its JSON at once. */
-  public Capture captureWithDigest(S state, Consumer<byte[]> onJson) {
-    return snapshots.capture(state, /* hasDigest= */ true, onJson);
+  /** Captures a typed state. */
+  public Capture capture(S state, Rules rules) {
+    return snapshots.capture(state, rules);
   }
 
   /** The first snapshot can come before the first digest. */
@@ -85,18 +105,18 @@ public final class StoredState<S> {
   /**
    * Reads a snapshot.
    *
-   * @param state replaces the state. For a large snapshot, it first gets the empty state.
+   * @param rules the rules of a typed state, or null for plain collections
+   * @param drop gets the empty state before a large snapshot is read, so that the heap need not
+   *     hold both states. A failure stops the server, so nothing uses what it leaves.
    */
-  public void restore(InputStream in, Consumer<S> state) throws IOException {
+  public S restore(InputStream in, @Nullable Rules rules, Consumer<S> drop) throws IOException {
     byte[] start = in.readNBytes(LARGE_BYTES);
     if (start.length < LARGE_BYTES) {
-      state.accept(json.codec().decode(Bytes.wrap(start)));
-      return;
+      return json.decode(new ByteArrayInputStream(start), rules);
     }
-    // The heap need not hold both states. A failure stops the server, so nothing changes this one.
-    state.accept(empty);
+    drop.accept(empty);
     PushbackInputStream whole = new PushbackInputStream(in, start.length);
     whole.unread(start);
-    state.accept(json.decode(whole));
+    return json.decode(whole, rules);
   }
 }

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * The classes that programs use as values, and so share without changing them: records, Kotlin's
  * data classes, and classes whose stored fields only a constructor can assign.
  */
-final class ValueClasses {
+public final class ValueClasses {
   private static final ClassValue<Boolean> VALUES = new ClassValue<>() {
     @Override
     protected Boolean computeValue(Class<?> type) {
@@ -32,7 +32,7 @@ final class ValueClasses {
   }
 
   /** Returns whether nothing can change in any value of a type, at any depth. */
-  static boolean isImmutable(JavaType type) {
+  public static boolean isImmutable(JavaType type) {
     return isImmutable(type, new HashSet<>());
   }
 

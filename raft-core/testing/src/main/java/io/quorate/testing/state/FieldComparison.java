@@ -253,8 +253,10 @@ public final class FieldComparison {
             && !(elements instanceof PriorityQueue || elements instanceof PriorityBlockingQueue));
   }
 
+  /** The tracked collections of a typed state stand in for those of the JDK. */
   private static boolean isOfJdk(Class<?> type) {
     return type.getClassLoader() == null
+        || type.getPackageName().equals("io.quorate.json.store")
         || type.getClassLoader().equals(ClassLoader.getPlatformClassLoader());
   }
 
@@ -273,6 +275,11 @@ public final class FieldComparison {
   }
 
   private Optional<Difference> byFields(Object a, Object b) {
+    TypedProbe typed = JsonStateMachines.probeOf(a).orElse(null);
+    if (typed != null) {
+      return compare(typed.state(), JsonStateMachines.probeOf(b).orElseThrow().state())
+          .map(difference -> difference.below("state"));
+    }
     for (Class<?> type = a.getClass(); !isOfJdk(type); type = type.getSuperclass()) {
       for (Field field : type.getDeclaredFields()) {
         if (!isState(field)) {

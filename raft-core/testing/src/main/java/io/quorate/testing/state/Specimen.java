@@ -119,9 +119,9 @@ final class Specimen<C, R> implements Closeable {
     endBatch(position);
   }
 
-  void restoreReordered(Specimen<C, R> source) throws IOException {
+  void restoreFrom(Specimen<C, R> source) throws IOException {
     LargeStack.repeatOnOverflow(() -> {
-      probe().restoreReordered(source.probe());
+      probe().restoreFrom(source.probe());
       return machine;
     });
   }

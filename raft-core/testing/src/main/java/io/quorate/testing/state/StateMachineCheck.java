@@ -139,9 +139,6 @@ public final class StateMachineCheck<C, R> {
         Specimen<C, R> restarted = create()) {
       states.calibrate(restarted.machine, trying.machine);
       SuspectFields suspects = new SuspectFields(states, restarted.machine, trying.machine);
-      // A typed state machine undoes the change, so only its own check sees it.
-      List<String> mistakes = new ArrayList<>();
-      trying.typed.ifPresent(probe -> probe.reportMistakes(mistakes::add));
       int next = 0;
       for (Entry<C> entry : failed) {
         for (; next < applied.size() && applied.get(next).index() < entry.index(); next++) {
@@ -154,13 +151,9 @@ public final class StateMachineCheck<C, R> {
             "two replicas differ before " + nameOf(entry),
             DETERMINISM,
             suspects);
-        mistakes.clear();
         if (!trying.refuses(entry)) {
           suspects.note();
           return;
-        } else if (!mistakes.isEmpty()) {
-          throw new AssertionError(nameOf(entry) + " changes the state before it throws. The"
-              + " servers undo that, but only within limits.");
         }
         restarted.leaveOut(entry);
         requireEqualExceptScratch(

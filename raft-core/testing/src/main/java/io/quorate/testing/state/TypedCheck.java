@@ -14,9 +14,7 @@ import java.util.stream.IntStream;
 /** The replays that show what a typed service meets only after a restart or an upgrade. */
 final class TypedCheck<C, R> {
   static final String RESTORE =
-      "A restore gives a HashMap or a HashSet another order, so use a TreeMap"
-          + " or a LinkedHashMap where the order counts. It also drops transient fields, so rebuild them"
-          + " in withSetup, which must not change a stored field.";
+      "A restore drops the transient fields, so rebuild in withSetup each one that a call reads.";
 
   private static final SafeLogger LOG = SafeLogger.limited(TypedCheck.class);
 
@@ -72,7 +70,7 @@ final class TypedCheck<C, R> {
       if (i % (step * period) == 0 || i == entries.size() - 1) {
         states.requireEqualDigests(
             live.machine, restored.machine, "a restored replica differs after " + name, RESTORE);
-        restored.restoreReordered(live);
+        restored.restoreFrom(live);
         states.requireEqualResults(
             live.deadline(),
             restored.deadline(),
@@ -144,7 +142,7 @@ final class TypedCheck<C, R> {
       }
     }
     Specimen<C, R> restored = specimens.call();
-    restored.restoreReordered(replica);
+    restored.restoreFrom(replica);
     restored.probe().requireVersion(version, "a restored state");
     for (int i = 0; i < MAX_TIMERS && replica.fireNextTimer(); i++) {
       probe.requireVersion(version, "the state after a timer");

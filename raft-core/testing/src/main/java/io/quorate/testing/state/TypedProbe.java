@@ -29,6 +29,9 @@ public interface TypedProbe {
     }
   }
 
+  /** Returns the object that the commands change. */
+  Object state();
+
   /** Switches on the check of each call. */
   void reportMistakes(Consumer<String> mistakes);
 
@@ -42,8 +45,8 @@ public interface TypedProbe {
   @Nullable
   Reply answer(Object query);
 
-  /** Restores a snapshot of another state, whose hash tables it gets in the opposite order. */
-  void restoreReordered(TypedProbe source) throws IOException;
+  /** Restores the JSON of another replica, whatever a snapshot would say against it. */
+  void restoreFrom(TypedProbe source) throws IOException;
 
   /**
    * Returns a command as a client of an earlier version sends it, or null if none could.

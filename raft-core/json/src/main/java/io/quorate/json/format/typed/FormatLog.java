@@ -3,7 +3,6 @@ package io.quorate.json.format.typed;
 
 import io.quorate.json.TypedService;
 import io.quorate.spi.LogLimit;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -11,29 +10,8 @@ import org.slf4j.LoggerFactory;
 public final class FormatLog {
   private static final Logger LOG = LoggerFactory.getLogger(TypedService.class);
   private static final LogLimit LOST_RESULTS = new LogLimit();
-  private static final LogLimit UNDONE = new LogLimit();
-  private static final LogLimit NOT_UNDONE = new LogLimit();
 
   private FormatLog() {}
-
-  /** Says that a command has changed the state before it threw. */
-  public static void onUndone(Class<?> command, long index) {
-    UNDONE.log(end -> LOG.warn(
-        "{} has thrown at entry {} after a change, which is undone{}",
-        command.getName(),
-        index,
-        end));
-  }
-
-  /** Says why the change of a command that has thrown stays, if there is one. */
-  public static void onNotUndone(
-      Class<?> command, long index, String reason, @Nullable Throwable cause) {
-    NOT_UNDONE.log(end -> LOG.warn(
-        command.getName() + " has thrown at entry " + index + ", and nothing is undone, because "
-            + reason + ". If it has changed the state, see \"A failed command has changed the"
-            + " state\" in docs/operate/recovery.md" + end,
-        cause));
-  }
 
   /** Warns of a mistake in a service. */
   public static void warn(String mistake) {
@@ -42,8 +20,12 @@ public final class FormatLog {
 
   /** Says why the caller of an applied command gets no result. */
   public static void onLostResult(Class<?> command, Throwable cause) {
+    // The cause names the field, and its stack has a thousand levels for a cycle.
     LOST_RESULTS.log(end -> LOG.warn(
-        "{} was applied, but JSON cannot carry its result{}", command.getName(), end, cause));
+        "{} was applied, but JSON cannot carry its result: {}{}",
+        command.getName(),
+        cause.getMessage(),
+        end));
   }
 
   static void onOutgrown(Class<?> state, long bytes) {

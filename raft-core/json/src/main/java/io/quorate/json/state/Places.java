@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.json.state;
+
+import io.quorate.json.format.DeclaredType;
+import java.lang.reflect.Field;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** The places of one state machine's state, which come into being as its values are met. */
+final class Places {
+  private record Key(String name, DeclaredType type, Place.Role role) {}
+
+  final Journal journal;
+  final Outsiders outsiders;
+  final Place root;
+
+  /** The one place of all that no snapshot has. */
+  final Place transients = new Place(this, "a transient field", null, Place.Role.TRANSIENT, null);
+
+  private final Map<Key, Place> all = new HashMap<>();
+
+  /** The first form of each class of the application that has been seen in a stored place. */
+  private final Map<Class<?>, Form> stored = new ConcurrentHashMap<>();
+
+  /** The classes whose forms differ from place to place, as those of a generic class can. */
+  private final Set<Class<?>> ambiguous = new HashSet<>();
+
+  private boolean hasTransients;
+
+  Places(DeclaredType state, Outsiders outsiders) {
+    this.outsiders = outsiders;
+    journal = new Journal(this);
+    root = new Place(this, "state", state, Place.Role.CHECKED, null);
+  }
+
+  /** Returns the place of a field or of elements in the objects of another place. */
+  Place below(
+      Place parent, String name, DeclaredType type, Place.Role role, @Nullable Field dataProperty) {
+    Place place = all.computeIfAbsent(
+        new Key(name, type, role), key -> new Place(this, name, type, role, dataProperty));
+    place.addParent(parent);
+    return place;
+  }
+
+  void onCreated(Form form) {
+    if (form.place.isStored() && form.shape.fields.length > 0) {
+      Form first = stored.putIfAbsent(form.type, form);
+      if (first != null && !first.hasFieldsLike(form)) {
+        ambiguous.add(form.type);
+      }
+      if (first == null && form.hasTransientFields()) {
+        hasTransients = true;
+        outsiders.addInitializersOf(form);
+      }
+    }
+  }
+
+  /**
+   * Returns the form of an object that a transient index has handed out. If its class is stored
+   * anywhere, it is most likely a stored object.
+   */
+  Form likelyFormOf(Object value) {
+    Form form = stored.get(value.getClass());
+    return form != null ? form : transients.formOf(value);
+  }
+
+  boolean isAmbiguous(Form form) {
+    return ambiguous.contains(form.type);
+  }
+
+  /** Returns whether any object so far has had a field that no snapshot has. */
+  boolean hasTransients() {
+    return hasTransients;
+  }
+}

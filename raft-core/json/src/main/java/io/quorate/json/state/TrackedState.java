@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.json.state;
+
+import static java.util.Objects.requireNonNull;
+
+import io.quorate.json.JsonSharing;
+import io.quorate.json.format.Reflection;
+import io.quorate.json.format.StoredJson;
+import io.quorate.json.store.Kind;
+import io.quorate.json.store.Store;
+import io.quorate.runtime.hook.Rules;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of a typed service, on which each call is a transaction. A call runs between one of the
+ * {@code begin} methods and one of those that end it.
+ *
+ * @param <S> type of the state
+ */
+public final class TrackedState<S> {
+  private final JsonSharing sharing;
+  private final @Nullable Consumer<S> setup;
+  private final Places places;
+  private final Journal journal;
+
+  /** A second state that the setup has prepared, by which objects from outside are recognized. */
+  private final S twin;
+
+  private Mirrors mirrors = new Mirrors();
+  private S state;
+
+  /**
+   * Creates a state that needs {@link #load} next.
+   *
+   * @param twin an empty state that nothing else uses
+   */
+  public TrackedState(
+      StoredJson<S> json, JsonSharing sharing, @Nullable Consumer<S> setup, S twin) {
+    this.sharing = sharing;
+    this.setup = setup;
+    this.twin = twin;
+    state = twin;
+    places = new Places(json.declared(), new Outsiders(twin.getClass()));
+    journal = places.journal;
+    if (setup != null) {
+      places.outsiders.addCapturedBy(setup);
+      setup.accept(twin);
+    }
+  }
+
+  /** Returns the object that the application sees. */
+  public S get() {
+    return state;
+  }
+
+  /** Lets go of the state, so that the heap need not hold it beside the next one. */
+  public void drop() {
+    state = twin;
+    mirrors = new Mirrors();
+  }
+
+  /**
+   * Continues with a state that has just been read, and runs the setup.
+   *
+   * @param digest hashes the stored fields
+   * @return whether the setup has left the stored fields as they were
+   */
+  public boolean load(S restored, Rules rules, ToLongFunction<S> digest) {
+    drop();
+    journal.rules = rules;
+    // What the setup takes from the state must be the tracked collections already.
+    state = restored;
+    adoptAll((plain, tracked) -> true);
+    if (setup == null) {
+      return true;
+    }
+    long before = digest.applyAsLong(state);
+    setup.accept(state);
+    return digest.applyAsLong(state) == before && !adoptAll(mirrors::add);
+  }
+
+  /**
+   * Converts the collections of the whole state, and returns whether a stored one was among them.
+   */
+  @SuppressWarnings("unchecked")
+  private boolean adoptAll(BiPredicate<Object, Object> onTransientField) {
+    places.outsiders.addCommon(twin, state);
+    Pins pins = new Pins(places, any -> false);
+    pins.scan(places.root, state, 0);
+    Adoption adoption = new Adoption(places, pins, null);
+    adoption.onTransientField = onTransientField;
+    state = (S) requireNonNull(adoption.adopt(places.root, state, 0));
+    adoption.finish();
+    return adoption.hasConvertedStored;
+  }
+
+  /** Begins a command or a call of a timer. */
+  public void begin() {
+    journal.begin(Journal.Phase.COMMAND, state);
+  }
+
+  /** Notes that the application's code has returned, so that what is read now needs no saving. */
+  public void close() {
+    journal.close();
+  }
+
+  /** Takes a call back. */
+  public void rollBack() {
+    journal.rollBack(/* keepsTransients= */ false);
+  }
+
+  /**
+   * Ends a command under the current rules.
+   *
+   * @throws IllegalStateException if a snapshot would refuse what the command has stored. The call
+   *     then needs {@link #rollBack}.
+   */
+  public void commit() {
+    journal.close();
+    Commit commit = new Commit(places, state, sharing);
+    String fault = commit.fault();
+    if (fault != null) {
+      throw new IllegalStateException("a restore would change " + fault);
+    }
+    commit.adopt();
+    end();
+  }
+
+  /** Ends a call that cannot fail: a timer, or a command under the rules of preview 9. */
+  public void keep() {
+    journal.close();
+    try {
+      Commit commit = new Commit(places, state, sharing);
+      if (journal.rules == Rules.CURRENT) {
+        var unused = commit.fault(); // It finds the shared values.
+      }
+      commit.adopt();
+    } catch (RuntimeException e) {
+      // The application's code has rejected a conversion. What stays plain is saved whole.
+    }
+    end();
+  }
+
+  /** Returns what the present call has done so far. */
+  public Progress progress() {
+    return Progress.of(journal);
+  }
+
+  private void end() {
+    mirrors.update(journal.written);
+    journal.end();
+  }
+
+  /** Begins a query. */
+  public void beginQuery() {
+    journal.begin(Journal.Phase.QUERY, state);
+  }
+
+  /** Ends a query. What it has written stays only in transient fields. */
+  public void endQuery() {
+    journal.close();
+    mirrors.update(journal.written);
+    if (!journal.saved.isEmpty() && places.hasTransients()) {
+      trackNewCaches(journal.saved.get(0));
+    }
+    journal.rollBack(/* keepsTransients= */ true);
+  }
+
+  /**
+   * Tracks a table that a query has put into a field of the state, where each command would save
+   * it.
+   */
+  @SuppressWarnings("ReferenceEquality")
+  private void trackNewCaches(Journal.Saved root) {
+    Shape shape = root.form().shape;
+    for (int i = 0; i < shape.fields.length; i++) {
+      Object now =
+          root.form().placeOf(i).isStored() ? null : Reflection.read(shape.fields[i], state);
+      Kind kind = now == null || now == root.parts()[i] || places.outsiders.contains(now)
+          ? null
+          : Kind.of(now.getClass());
+      if (now != null && kind != null && kind.isTable()) {
+        Store store = Store.of(kind, now, null);
+        Object shell = store.newShell();
+        store.setOwner(places.transients.formOf(shell));
+        shape.writeField(state, i, shell);
+      }
+    }
+  }
+}
