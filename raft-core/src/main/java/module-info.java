@@ -37,8 +37,6 @@ module io.quorate {
       io.quorate.testing;
   exports io.quorate.runtime.context to
       io.quorate.testing;
-  exports io.quorate.runtime.digest to
-      io.quorate.json;
   exports io.quorate.runtime.hook to
       io.quorate.json,
       io.quorate.sqlite,

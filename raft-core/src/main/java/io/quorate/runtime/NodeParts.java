@@ -23,6 +23,7 @@ import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.context.NodeObserver;
 import io.quorate.runtime.digest.DigestParts;
 import io.quorate.runtime.digest.DigestVersion;
+import io.quorate.runtime.digest.DigestWorker;
 import io.quorate.runtime.digest.DigestWriter;
 import io.quorate.runtime.digest.ReplayCheck;
 import io.quorate.runtime.digest.StoredDigests;
@@ -150,7 +151,8 @@ final class NodeParts<C, R> {
         memory);
     digests = new DigestParts(
         new DigestWriter(node, server.resources.snapshots(), stored),
-        new ReplayCheck(settings.stateMachine(), handle, observer, start, stored));
+        new ReplayCheck(settings.stateMachine(), handle, observer, start, stored),
+        new DigestWorker(node));
     apply = new ApplyParts<>(
         node,
         settings.application(),

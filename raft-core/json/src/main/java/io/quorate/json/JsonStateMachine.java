@@ -4,12 +4,15 @@ package io.quorate.json;
 import static java.util.Objects.requireNonNull;
 
 import io.quorate.StateMachine;
+import io.quorate.json.format.Measure;
 import io.quorate.json.format.StoredJson;
 import io.quorate.json.format.StoredState;
+import io.quorate.runtime.hook.MeasuredState;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A state machine whose whole state is one object, which it stores in snapshots with the
@@ -67,8 +70,7 @@ import java.util.List;
  * <h2>Corner cases</h2>
  *
  * The JDK's plain and unmodifiable collections are accepted. So is Kotlin's {@code ArrayDeque}, but
- * with the digest use {@code java.util.ArrayDeque} instead. The check does not notice these
- * differences:
+ * only {@code java.util.ArrayDeque} has a digest. The check does not notice these differences:
  *
  * <ul>
  *   <li>An unmodifiable collection comes back modifiable, and a {@code HashMap} or a
@@ -99,8 +101,16 @@ import java.util.List;
  * @param <R> type of the results
  * @implNote A restore of more than 1 MiB drops the old state first, and reads the JSON as a stream.
  */
-public abstract class JsonStateMachine<S, C, R> implements StateMachine<C, R> {
+@SuppressWarnings("exports") // Only the library asks for the size.
+public abstract class JsonStateMachine<S, C, R> extends MeasuredState
+    implements StateMachine<C, R> {
   private final StoredState<S> stored;
+
+  /** Whether the subclass writes the snapshots, so that nothing checks what a restore gives. */
+  private final boolean hasOwnSnapshots = Stream.of(getClass().getMethods())
+      .anyMatch(method -> method.getName().equals("snapshot")
+          && method.getDeclaringClass() != JsonStateMachine.class
+          && method.getDeclaringClass() != StateMachine.class);
 
   /** The test tools find this field by its name, and compare no other field of this class. */
   private S state;
@@ -145,22 +155,40 @@ public abstract class JsonStateMachine<S, C, R> implements StateMachine<C, R> {
   }
 
   /**
-   * Returns a hash of all values in the state. This line switches digests on:
-   *
-   * <pre>
-   * &#64;Override public long digest() { return digestOfState(); }
-   * </pre>
+   * Returns {@link #digestOfState}. A state has no digest by default if its restored copy could
+   * have another one: if it contains Kotlin's {@code ArrayDeque}, or if your class overrides
+   * {@code snapshot}.
+   */
+  @Override
+  public long digest() {
+    try {
+      Measure measure = hasOwnSnapshots ? null : measure(/* isRequired= */ false);
+      return measure == null || measure.hasKotlinDeque() ? NO_DIGEST : measure.digest();
+    } catch (IllegalStateException e) {
+      return NO_DIGEST; // The snapshot fails too, and names the field.
+    }
+  }
+
+  private Measure measure(boolean isRequired) {
+    Measure measure = stored.measure(state, isRequired);
+    measure.withWholeCheck(0).reportFor(this);
+    return measure;
+  }
+
+  /**
+   * Returns a hash of all values in the state, which your own {@link #digest} may combine with
+   * others.
    *
    * <p>The hash ignores the order of sets and maps, and fields that are null, 0, false or empty. So
    * a release with a new field has the old digest until it uses the field. A server visits the
-   * whole state once for each second in which it applies commands, and up to 64 further times to
-   * check a replay.
+   * whole state once for each second in which it applies commands, or every 30 seconds from 4 MB of
+   * JSON, and up to 64 further times to check a replay.
    *
    * <p>The hash also ignores the order of fields, and of the elements in a field that is declared
    * as {@code Collection}. It does not tell null from 0 or from empty.
    */
   protected long digestOfState() {
-    return stored.digest(state);
+    return measure(/* isRequired= */ true).digest();
   }
 
   @Override

@@ -2,6 +2,8 @@
 package io.quorate.json;
 
 import io.quorate.StateMachine;
+import io.quorate.json.format.Measure;
+import io.quorate.json.format.Reading;
 import io.quorate.json.format.StoredJson;
 import io.quorate.json.format.VersionMarks;
 import java.util.function.BiConsumer;
@@ -58,7 +60,7 @@ final class MistakeCheck<S> {
 
   private long digestOf(S state) {
     try {
-      StoredJson.Measure measure = json.measure(state);
+      Measure measure = json.measure(state, Reading.DIRECT);
       budgetBytes -= measure.bytes();
       return measure.digest();
     } catch (IllegalStateException e) {

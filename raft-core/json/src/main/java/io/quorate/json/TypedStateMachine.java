@@ -9,12 +9,14 @@ import io.quorate.RaftNode;
 import io.quorate.TimedStateMachine;
 import io.quorate.json.format.StoredState;
 import io.quorate.json.format.typed.FormatLog;
-import io.quorate.json.format.typed.PacedDigest;
 import io.quorate.json.state.Progress;
+import io.quorate.json.state.StateReaders;
 import io.quorate.json.state.TrackedState;
 import io.quorate.model.Bytes;
-import io.quorate.runtime.digest.PacedDigests;
+import io.quorate.runtime.hook.FrozenDigest;
 import io.quorate.runtime.hook.Rules;
+import io.quorate.runtime.hook.StateMachineHooks;
+import io.quorate.runtime.hook.StateSize;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
@@ -37,8 +39,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <S> type of the state
  */
-@SuppressWarnings("exports") // Only the library asks for the unpaced digest.
-public final class TypedStateMachine<S> extends PacedDigests
+@SuppressWarnings("exports") // Only the library calls the hooks.
+public final class TypedStateMachine<S> extends StateMachineHooks
     implements TimedStateMachine<TypedCommand<S, ?>, Bytes> {
 
   private static final String SETUP_WRITES = "the setup changes a stored field, so a restored"
@@ -53,7 +55,7 @@ public final class TypedStateMachine<S> extends PacedDigests
 
   private final TypedService<S> service;
   private final StoredState<S> stored;
-  private final PacedDigest<S> digest;
+  private final StateReaders<S> readers;
   final MistakeCheck<S> check;
   private final TrackedState<S> tracked;
 
@@ -71,7 +73,7 @@ public final class TypedStateMachine<S> extends PacedDigests
       throw new IllegalArgumentException("the commands need a state of " + type);
     }
     stored = new StoredState<>(service.state, first, service.settings.sharing, type);
-    digest = new PacedDigest<>(service.state);
+
     check = new MistakeCheck<>(service.state, service.settings.version);
     Set<String> problems = new LinkedHashSet<>(faults);
     // A type that cannot be stored also fails the empty state, with the same repair.
@@ -87,6 +89,8 @@ public final class TypedStateMachine<S> extends PacedDigests
     empty = stored.write(first);
     tracked =
         new TrackedState<>(service.state, service.settings.sharing, service.settings.setup, twin);
+    readers =
+        new StateReaders<>(tracked, service.state, stored.snapshots, size -> size.reportFor(this));
     if (!load(stored.read(empty, rules))) {
       problems.add(SETUP_WRITES);
     }
@@ -97,7 +101,7 @@ public final class TypedStateMachine<S> extends PacedDigests
 
   /** Continues with a state that has just been read, and returns whether the setup is right. */
   private boolean load(S restored) {
-    digest.onRestored();
+    StateSize.NONE.reportFor(this);
     return tracked.load(restored, rules, service.state::digest);
   }
 
@@ -113,12 +117,11 @@ public final class TypedStateMachine<S> extends PacedDigests
 
   /**
    * Gives the service's settings to a builder that has this state machine, such as that of
-   * {@link io.quorate.RaftServer#node}, and returns the builder. From then on, a state of more than
-   * about 4 MB of JSON computes its digest only every 30 seconds.
+   * {@link io.quorate.RaftServer#node}, and returns the builder.
    */
   public RaftNode.Builder<TypedCommand<S, ?>, Bytes> configure(
       RaftNode.Builder<TypedCommand<S, ?>, Bytes> node) {
-    digest.pace();
+
     if (service.settings.keepKeys != null) {
       node.keys(Codec.bytes(), service.settings.keepKeys, service.settings.maxKeys);
     }
@@ -179,7 +182,7 @@ public final class TypedStateMachine<S> extends PacedDigests
     TypedCommand<S, ?> command = entry.command();
     Replies replies = service.commands.repliesOf(command);
     service.commands.requireSupport(command, entry.version());
-    digest.onChange(entry.time());
+
     check.lastIndex = entry.index();
     CommandContext context = CommandContext.of(entry.index(), entry.time(), entry.version());
     Bytes reply;
@@ -270,35 +273,15 @@ public final class TypedStateMachine<S> extends PacedDigests
 
   @Override
   public @Nullable Instant nextDeadline() {
-    Instant own = service.settings.nextDeadline.apply(state());
-    return isDigestFirst(own) ? digest.deadline() : own;
-  }
-
-  private boolean isDigestFirst(@Nullable Instant own) {
-    Instant ofDigest = digest.deadline();
-    return ofDigest != null && (own == null || ofDigest.isBefore(own));
-  }
-
-  /**
-   * Serves only the earlier of the two deadlines, because the library calls again for the other
-   * one. So the application gets the same calls on a server whose digest has no deadline.
-   */
-  @Override
-  public void onTime(Instant now) {
-    Instant own = service.settings.nextDeadline.apply(state());
-    boolean isOwn = own != null && !isDigestFirst(own);
-    digest.onTime(now);
-    if (isOwn) {
-      digest.onChange(now);
-      callTimer(now);
-    }
+    return service.settings.nextDeadline.apply(state());
   }
 
   /**
    * Calls the timer once under the rules of preview 9. Otherwise it calls it again while it is due
    * and changes the state, because the library goes on only if the deadline moves.
    */
-  private void callTimer(Instant now) {
+  @Override
+  public void onTime(Instant now) {
     int calls = 0;
     while (true) {
       tracked.begin();
@@ -319,17 +302,17 @@ public final class TypedStateMachine<S> extends PacedDigests
 
   @Override
   public long digest() {
-    return digest.of(state());
+    return readers.digest();
   }
 
   @Override
-  protected long unpacedDigest() {
-    return digest.unpaced(state());
+  protected @Nullable FrozenDigest digestLater() {
+    return readers.digestLater();
   }
 
   @Override
   public Capture snapshot() {
-    return stored.capture(state(), rules);
+    return readers.snapshot();
   }
 
   @Override

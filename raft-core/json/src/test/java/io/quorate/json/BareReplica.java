@@ -2,6 +2,7 @@
 package io.quorate.json;
 
 import io.quorate.Entry;
+import io.quorate.StateMachine;
 import io.quorate.runtime.hook.Rules;
 import io.quorate.runtime.hook.StateMachineHooks;
 import java.io.ByteArrayInputStream;
@@ -61,8 +62,14 @@ final class BareReplica<S> {
   }
 
   void restoreFrom(BareReplica<S> other) throws IOException {
+    machine.restore(new ByteArrayInputStream(bytesOf(other.machine.snapshot())));
+  }
+
+  static byte[] bytesOf(StateMachine.Capture capture) throws IOException {
     var out = new ByteArrayOutputStream();
-    other.machine.snapshot().writeTo(out);
-    machine.restore(new ByteArrayInputStream(out.toByteArray()));
+    try (capture) {
+      capture.writeTo(out);
+    }
+    return out.toByteArray();
   }
 }

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Date;
 import java.util.Deque;
@@ -76,6 +77,15 @@ final class Depot {
     }
   }
 
+  record Ranking(List<Integer> scores) {
+    Ranking {
+      Collections.sort(scores);
+      if (scores.size() > 4) {
+        throw new IllegalStateException("too many scores");
+      }
+    }
+  }
+
   TreeMap<String, Account> accounts = new TreeMap<>();
   Map<String, Account> closed = new HashMap<>();
   TreeSet<Account> waiting = new TreeSet<>();
@@ -89,6 +99,7 @@ final class Depot {
   Vector<Limits> vector = new Vector<>();
   Optional<List<String>> note = Optional.empty();
   Sealed board = new Sealed(List.of());
+  Ranking ranking = new Ranking(new ArrayList<>());
   TreeMap<Instant, Integer> alarms = new TreeMap<>();
   AtomicLong counter = new AtomicLong();
   StringBuilder text = new StringBuilder();
@@ -180,7 +191,7 @@ final class Depot {
       case 1 -> byName.get(name);
       default -> byCents.isEmpty() ? null : byCents.lastEntry().getValue().first();
     };
-    int kind = random.nextInt(30);
+    int kind = random.nextInt(31);
     if (kind < 10) {
       return account == null ? open(name) : change(account, kind, name, id);
     }
@@ -263,6 +274,9 @@ final class Depot {
       case 26 ->
         counter.addAndGet(numbers[id % 3] += id) + " " + text.append(name).length();
       case 27 -> alarms.put(now.plusMillis(id), id);
+      case 30 ->
+        ranking = new Ranking(new ArrayList<>(
+            Stream.concat(Stream.of(id), ranking.scores.stream().skip(id / 160)).toList()));
       case 28 -> board.members.stream().mapToLong(member -> member.cents++).sum();
       default -> {
         board = new Sealed(Stream.ofNullable(waiting.pollFirst()).toList());
@@ -287,6 +301,7 @@ final class Depot {
             vector.stream().map(each -> each.most).toList(),
             note,
             board,
+            ranking,
             alarms,
             counter,
             text,

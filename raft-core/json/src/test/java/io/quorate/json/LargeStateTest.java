@@ -1,40 +1,33 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.json;
 
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Entry;
 import io.quorate.StateMachine;
-import io.quorate.TimedStateMachine;
 import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
-import io.quorate.runtime.hook.Rules;
+import io.quorate.runtime.hook.FrozenDigest;
 import io.quorate.runtime.hook.StateMachineHooks;
+import io.quorate.runtime.hook.StateSize;
 import io.quorate.testing.TestCluster;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** The digests of a state that is too large for one in each second. */
 class LargeStateTest {
-  private static final TypedService<Heap> SERVICE = TypedService.of(
-          Heap::new, Command.class, Question.class)
-      .withTimers(heap -> heap.alarm, (heap, now) -> heap.rings++);
+  private static final TypedService<Heap> SERVICE =
+      TypedService.of(Heap::new, Command.class, Question.class);
 
   static final class Heap {
     String ballast = "";
     long count;
-    long rings;
-
-    @Nullable
-    Instant alarm;
 
     transient boolean isFaulty;
   }
@@ -57,32 +50,21 @@ class LargeStateTest {
     }
   }
 
-  record SetAlarm(Duration after) implements Command {
-    @Override
-    public Long apply(Heap heap, CommandContext context) {
-      heap.alarm = context.time().plus(after);
-      return 0L;
-    }
-  }
-
   sealed interface Question extends TypedQuery<Heap, Long> {}
 
   record Plant() implements Question {
     @Override
     public Long answer(Heap heap) {
       heap.isFaulty = true;
-      return heap.rings;
+      return heap.count;
     }
   }
 
-  /** Has the digests of a real server, and hides the state machine from the test tools. */
-  private static final class Server implements TimedStateMachine<TypedCommand<Heap, ?>, Bytes> {
+  /** Notes the digests, and hides the state machine from the test tools. */
+  private static final class Server extends StateMachineHooks
+      implements StateMachine<TypedCommand<Heap, ?>, Bytes> {
     final TypedStateMachine<Heap> machine = SERVICE.newStateMachine();
-    final List<Long> digests = new ArrayList<>();
-
-    Server() {
-      var unused = machine.nodeBuilder();
-    }
+    final Set<Long> digests = new HashSet<>();
 
     @Override
     public Bytes apply(Entry<TypedCommand<Heap, ?>> entry) {
@@ -91,21 +73,29 @@ class LargeStateTest {
 
     @Override
     public long digest() {
-      long digest = machine.digest();
-      if (digest != StateMachine.NO_DIGEST && !digests.contains(digest)) {
-        digests.add(digest);
-      }
+      return noted(machine.digest());
+    }
+
+    private long noted(long digest) {
+      StateSize.of(machine).reportFor(this);
+      digests.add(digest);
       return digest;
     }
 
     @Override
-    public @Nullable Instant nextDeadline() {
-      return machine.nextDeadline();
-    }
+    protected FrozenDigest digestLater() {
+      FrozenDigest frozen = digestLater(machine);
+      return new FrozenDigest() {
+        @Override
+        public long getAsLong() {
+          return noted(frozen.getAsLong());
+        }
 
-    @Override
-    public void onTime(Instant now) {
-      machine.onTime(now);
+        @Override
+        public void close() {
+          frozen.close();
+        }
+      };
     }
 
     @Override
@@ -154,7 +144,7 @@ class LargeStateTest {
 
   @Test
   void allServersTakeTheSameFewDigests() {
-    List<Long> digests = cluster.stateMachine(leader).digests;
+    Set<Long> digests = cluster.stateMachine(leader).digests;
     for (long pauseMillis : List.of(250L, 1200L, 2000L)) {
       int before = digests.size();
       count((int) (90_000 / pauseMillis), pauseMillis);
@@ -206,24 +196,5 @@ class LargeStateTest {
     plant();
     cluster.advance(Duration.ofSeconds(5));
     assertThat(isReported()).isTrue();
-  }
-
-  /** The timer never moves its deadline, so each further call of it would change the state. */
-  @Test
-  void theDeadlineOfTheDigestCausesNoCallOfTheApplication() {
-    var paced = new Server().machine;
-    var plain = SERVICE.newStateMachine();
-    for (var machine : List.of(paced, plain)) {
-      StateMachineHooks.useRules(machine, Rules.PREVIEW_9);
-      machine.apply(new Entry<>(1, 1, new Grow()));
-      long unused = machine.digest();
-      machine.apply(new Entry<>(2, 1, new SetAlarm(Duration.ofSeconds(40))));
-      Instant due;
-      do { // as the library does
-        due = requireNonNull(machine.nextDeadline());
-        machine.onTime(Instant.ofEpochSecond(50));
-      } while (requireNonNull(machine.nextDeadline()).isAfter(due));
-      assertThat(machine.answer(new Plant()).toUtf8()).isEqualTo("1");
-    }
   }
 }

@@ -17,6 +17,7 @@ import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.json.format.CheckedSnapshots;
 import io.quorate.json.format.FormatWalk;
+import io.quorate.json.format.Reading;
 import io.quorate.json.format.StoredJson;
 import java.io.OutputStream;
 import java.math.BigDecimal;
@@ -404,7 +405,8 @@ class UnstorableTypesTest {
       value.times.put(new UUID(i, i), Instant.ofEpochMilli(1_800_000_000_001L + i));
     }
     var json = StoredJson.of(Timed.class);
-    assertThat(json.measure(value).bytes() / (double) json.write(value).length).isBetween(0.9, 1.1);
+    assertThat(json.measure(value, Reading.DIRECT).bytes() / (double) json.write(value).length)
+        .isBetween(0.9, 1.1);
   }
 
   interface Name {

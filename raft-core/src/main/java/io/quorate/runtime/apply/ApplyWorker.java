@@ -13,6 +13,7 @@ import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.context.ProposalLinger;
 import io.quorate.runtime.context.StateRefCount;
 import io.quorate.runtime.digest.DigestScheduler;
+import io.quorate.runtime.digest.DigestWorker;
 import io.quorate.runtime.digest.ReplayCheck;
 import io.quorate.runtime.durable.StateBatch;
 import io.quorate.runtime.metrics.CommandMeter;
@@ -275,11 +276,14 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
       restoreIfUnused(requireNonNull(blockedQueue.heldBack()));
     } else if (task instanceof SnapshotAwaited) {
       capture.requireStore();
+      parts.digests.onStateWrong();
       blockedQueue.onStateWrong();
     } else if (task instanceof LastDigest) {
       if (!blockedQueue.isWaiting()) {
         parts.digests.onClosing();
       }
+    } else if (task instanceof DigestWorker.Computed digest) {
+      parts.digests.onComputed(digest);
     } else if (task instanceof Barrier barrier) {
       barrier.reached.complete(null);
     } else if (task instanceof SnapshotWriter.CaptureDone done) {

@@ -9,6 +9,10 @@ import io.quorate.model.EntryId;
 import io.quorate.model.LogEntry;
 import io.quorate.model.StateDigest;
 import io.quorate.runtime.context.NodeContext;
+import io.quorate.runtime.hook.FrozenDigest;
+import io.quorate.runtime.hook.MeasuredState;
+import io.quorate.runtime.hook.StateMachineHooks;
+import io.quorate.runtime.hook.StateSize;
 import io.quorate.spi.LogLimit;
 import io.quorate.text.Failures;
 import io.quorate.text.SafeLogger;
@@ -20,6 +24,10 @@ import java.util.function.Supplier;
  * Asks the state machine for digests of its state, on the thread of the applier. All servers must
  * do that at the same indexes. So this object does it before the first entry of each second, by the
  * time in the entries. It also does it after the last entry, once none has followed for a second.
+ *
+ * <p>A large state has a longer period, which begins with one of those seconds. So servers that
+ * differ about its size still meet. If the state machine can freeze its state, the
+ * {@link DigestWorker} computes these digests.
  *
  * <p>A replay or a catch-up can pass a second with each entry, and nobody compares those digests.
  * So old entries get digests only at the pace of this server's own time. They get some, so that a
@@ -36,6 +44,11 @@ public final class DigestScheduler {
   private static final long INTERVAL_MILLIS = 1000;
   private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(INTERVAL_MILLIS);
 
+  /** Size of a state's JSON from which a digest in each second would take too much time. */
+  private static final long LARGE_BYTES = 4_000_000;
+
+  private static final long LARGE_INTERVAL_MILLIS = 30_000;
+
   /** Age from which on an entry is old, by the wall clock of this server. */
   private static final long OLD_MILLIS = 10_000;
 
@@ -47,6 +60,7 @@ public final class DigestScheduler {
   private final Supplier<EntryId> lastApplied;
   private final DigestWriter writer;
   private final ReplayCheck replay;
+  private final DigestWorker worker;
 
   /** Time in the entries from which on the next digest is due. */
   private long dueAt;
@@ -87,6 +101,7 @@ public final class DigestScheduler {
     this.lastApplied = lastApplied;
     this.writer = parts.writer();
     this.replay = parts.replay();
+    this.worker = parts.worker();
     skipIfAhead();
   }
 
@@ -112,12 +127,20 @@ public final class DigestScheduler {
     if (isDueBefore(entry)
         && node.workers().nanoTime() < pausedUntil
         && node.workers().clockMillis() - entry.time() >= OLD_MILLIS) {
-      dueAt = secondAfter(entry);
+      dueAt = dueAfter(entry);
     }
   }
 
-  private static long secondAfter(LogEntry entry) {
-    return entry.time() - entry.time() % INTERVAL_MILLIS + INTERVAL_MILLIS;
+  private long intervalMillis() {
+    return StateSize.of(stateMachine).jsonBytes() < LARGE_BYTES
+        ? INTERVAL_MILLIS
+        : LARGE_INTERVAL_MILLIS;
+  }
+
+  /** Preview 9 takes the digest of a large state at the end of the first second of its period. */
+  private long dueAfter(LogEntry entry) {
+    long interval = intervalMillis();
+    return entry.time() - Math.floorMod(entry.time() - INTERVAL_MILLIS, interval) + interval;
   }
 
   public boolean isDueBefore(LogEntry entry) {
@@ -127,9 +150,9 @@ public final class DigestScheduler {
   /** Takes a digest if it is due before this entry. */
   public void beforeEntry(LogEntry entry) {
     if (isDueBefore(entry)) {
-      dueAt = secondAfter(entry);
+      dueAt = dueAfter(entry);
       long begin = node.workers().nanoTime();
-      take(entry.index() - 1);
+      takeAside(entry.index() - 1);
       long end = node.workers().nanoTime();
       pausedUntil = end + Math.max(INTERVAL_NANOS / 2, PAUSE_IN_DIGESTS * (end - begin));
     }
@@ -140,10 +163,16 @@ public final class DigestScheduler {
     applied = last;
   }
 
+  /** Notes that the state contains a command that counts as failed. */
+  public void onStateWrong() {
+    worker.cancel();
+  }
+
   /** Notes that a snapshot has replaced the state. */
   public void onRestored() {
     applied = lastApplied.get().index();
     skipIfAhead();
+    worker.cancel();
     replay.onRestored();
     writer.onRestored();
   }
@@ -152,12 +181,12 @@ public final class DigestScheduler {
    * Takes a digest if no entry has followed for long enough. Returns the time of the next check.
    */
   public long onTime(long now) {
-    if (applied != seen) {
+    if (applied != seen || (now - quietAt >= 0 && worker.isBusy())) {
       seen = applied;
-      quietAt = now + INTERVAL_NANOS;
+      quietAt = now + TimeUnit.MILLISECONDS.toNanos(intervalMillis());
     } else if (now - quietAt >= 0) {
       quietAt = Long.MAX_VALUE;
-      take(applied);
+      takeAside(applied);
     }
     return quietAt;
   }
@@ -178,29 +207,48 @@ public final class DigestScheduler {
   /** Takes a last digest, so that the next start can check every entry. */
   public void onClosing() {
     take(applied);
-    // The other servers have skipped this digest, so it is only stored.
-    long value = isPaced() ? unpacedDigestOf(stateMachine) : StateMachine.NO_DIGEST;
-    if (value != StateMachine.NO_DIGEST) {
-      writer.onDigest(lastApplied.get(), value);
-    }
   }
 
   /** Returns whether the last digest before a stop can be much older than a second. */
   public boolean isPaced() {
-    return stateMachine instanceof PacedDigests;
+    return stateMachine instanceof MeasuredState;
   }
 
-  private void take(long index) {
-    if (index <= digested) {
+  /** Lets the worker take a digest if the state machine can, unless the last one is under way. */
+  private void takeAside(long index) {
+    if (index <= digested || worker.isBusy()) {
       return;
     }
-    digested = index;
-    long value = orNone(stateMachine::digest);
+    FrozenDigest frozen = StateMachineHooks.digestLater(stateMachine);
+    if (frozen == null) {
+      take(index);
+    } else {
+      digested = index;
+      worker.begin(lastApplied.get(), frozen);
+    }
+  }
+
+  /** Takes the result of the worker, unless it has been given up. */
+  public void onComputed(DigestWorker.Computed digest) {
+    if (worker.takes(digest)) {
+      report(digest.entry(), digest.entry().index(), digest.value());
+    }
+  }
+
+  /** Takes a digest on this thread, in place of one that is under way. */
+  private void take(long index) {
+    if (worker.cancel() || index > digested) {
+      digested = index;
+      report(lastApplied.get(), index, orNone(stateMachine::digest));
+    }
+  }
+
+  private void report(EntryId entry, long index, long value) {
     if (value == StateMachine.NO_DIGEST) {
       return;
     }
     replay.reportIfDone();
-    writer.onDigest(lastApplied.get(), value);
+    writer.onDigest(entry, value);
     if (DigestVersion.isShared(
         node.config().digestVersion(), node.self(), node.core().status().configuration())) {
       hasDigests = true;
@@ -209,11 +257,7 @@ public final class DigestScheduler {
   }
 
   /** Returns the digest of the state, or {@code NO_DIGEST} if the state machine fails. */
-  static long unpacedDigestOf(StateMachine<?, ?> machine) {
-    return orNone(machine instanceof PacedDigests paced ? paced::unpacedDigest : machine::digest);
-  }
-
-  private static long orNone(LongSupplier digest) {
+  static long orNone(LongSupplier digest) {
     try {
       return digest.getAsLong();
     } catch (Throwable e) {

@@ -148,7 +148,7 @@ public final class ReplayCheck {
       return;
     }
     KeyedDigest before = expected.getFirst();
-    long now = DigestScheduler.unpacedDigestOf(stateMachine);
+    long now = DigestScheduler.orNone(stateMachine::digest);
     if (now == before.value()) {
       equalAt = index;
     } else if (now != StateMachine.NO_DIGEST && isComparable(before)) {

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The base of a state machine that is part of Quorate. This is a class, so that its methods need
  * not be public in an exported type.
  */
-public abstract class StateMachineHooks {
+public abstract class StateMachineHooks extends MeasuredState {
   /**
    * Creates the base of a state machine, which has the current rules until it is told otherwise.
    */
@@ -62,6 +62,16 @@ public abstract class StateMachineHooks {
    */
   protected StateMachine.@Nullable Capture snapshotForCurrentRules() {
     return null;
+  }
+
+  /** Freezes the state for a digest, or returns null if only {@code digest()} can read it. */
+  protected @Nullable FrozenDigest digestLater() {
+    return null;
+  }
+
+  /** Calls {@link #digestLater()} if a state machine has it. */
+  public static @Nullable FrozenDigest digestLater(Object machine) {
+    return machine instanceof StateMachineHooks hooks ? hooks.digestLater() : null;
   }
 
   /** Returns the {@code TypedProbe} of {@code raft-testing}, or null if there is none. */

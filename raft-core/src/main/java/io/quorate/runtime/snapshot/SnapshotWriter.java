@@ -9,6 +9,7 @@ import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.context.NodeEvent;
 import io.quorate.runtime.context.NodeObserver;
+import io.quorate.runtime.hook.StateReleasedException;
 import io.quorate.runtime.metrics.SnapshotMeter;
 import io.quorate.runtime.pace.NodePace;
 import io.quorate.runtime.request.CallbackExecutor;
@@ -216,6 +217,8 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
     };
     try (release) {
       written = write(task, owned, () -> isEnding || closing);
+    } catch (StateReleasedException e) {
+      fail(task, Failures.describe(e));
     } catch (Throwable e) {
       Failures.log(
           LOG,

@@ -78,7 +78,9 @@ public final class ThreadWorkers implements Workers {
 
   private PoolSize sizeOf(String name) {
     PoolSize size = sizes.getOrDefault(name, PoolSize.fixed(1));
-    return name.equals("apply") ? size.withStack(StackSize.OF_STATE_MACHINES) : size;
+    return name.equals("apply") || name.equals("digest")
+        ? size.withStack(StackSize.OF_STATE_MACHINES)
+        : size;
   }
 
   @Override

@@ -61,17 +61,61 @@ public final class CheckedSnapshots<S> {
   }
 
   private Capture capture(S state, boolean hasDigest, Standard standard) {
+    requireHeap(state, Reading.DIRECT);
     byte[] bytes = write(state);
     Object image = json.image(state, standard, sharing, hasDigest);
-    return out -> out.write(LargeStack.repeatOnOverflow(() -> {
+    return out -> {
+      check(image, bytes, standard, hasDigest);
+      out.write(bytes);
+    };
+  }
+
+  /** Throws unless a restore of a frozen state's JSON gives the same state. */
+  void check(FrozenState<S> frozen) throws IOException {
+    Object image = LargeStack.repeatOnOverflow(() -> {
+      requireHeap(frozen.root(), frozen);
+      return StoredJson.walking(() -> StateImage.of(json.declared(), frozen, sharing));
+    });
+    check(
+        image,
+        LargeStack.repeatOnOverflow(() -> write(frozen.copy())),
+        Standard.TRACKED,
+        /* hasDigest= */ true);
+  }
+
+  private void check(@Nullable Object image, byte[] bytes, Standard standard, boolean hasDigest)
+      throws IOException {
+    List<Difference> differences = LargeStack.repeatOnOverflow(() -> {
       Object copy = json.image(read(bytes, standard), standard, sharing, hasDigest);
-      if (compare(image, copy, standard) != null) {
-        throw new IllegalStateException(differences(image, copy, standard).stream()
-            .map(CheckedSnapshots::text)
-            .collect(Collectors.joining(" Also, ")));
-      }
-      return bytes;
-    }));
+      return compare(image, copy, standard) == null
+          ? List.of()
+          : differences(image, copy, standard);
+    });
+    if (!differences.isEmpty()) {
+      throw new IllegalStateException(
+          differences.stream().map(CheckedSnapshots::text).collect(Collectors.joining(" Also, ")));
+    }
+  }
+
+  private void requireHeap(S state, Reading reading) {
+    Measure measure;
+    try {
+      measure = json.measure(state, reading);
+    } catch (IllegalStateException e) {
+      return; // Jackson fails too, and names the field.
+    }
+    requireHeap(measure.ofWholeCheck());
+  }
+
+  /**
+   * Throws unless a check may fit into the heap, because an {@code OutOfMemoryError} ends the
+   * server.
+   */
+  static void requireHeap(long bytes) {
+    if (bytes > HeapCount.MAX_BYTES) {
+      throw new IllegalStateException("the check of this snapshot needs about " + (bytes >> 20)
+          + " MiB of heap, and the JVM has " + (HeapCount.MAX_BYTES >> 20) + " MiB. Raise -Xmx");
+    }
   }
 
   /**
@@ -147,7 +191,7 @@ public final class CheckedSnapshots<S> {
     }
   }
 
-  private IllegalStateException failure(Exception cause) {
+  IllegalStateException failure(Exception cause) {
     return new IllegalStateException(
         "a restore would change " + json.explain(cause, "state"), cause);
   }

@@ -51,7 +51,7 @@ public final class CollectionUnwrapper extends ObjectOutputStream {
 
   /** Returns the collection behind all wrappers, which may be the argument. */
   @SuppressWarnings("ReferenceEquality")
-  static Object innermost(Object value) {
+  public static Object innermost(Object value) {
     boolean wraps = isWrapper(value.getClass()) || isSetFromMap(value.getClass());
     Object inner = wraps ? unwrap(value).collection() : value;
     return inner != value && isSetFromMap(inner.getClass()) ? innermost(inner) : inner;

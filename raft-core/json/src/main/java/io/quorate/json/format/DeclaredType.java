@@ -105,6 +105,10 @@ public final class DeclaredType {
     return type;
   }
 
+  boolean isPrimitive() {
+    return type.isPrimitive();
+  }
+
   boolean is(Class<?> raw) {
     return type.hasRawClass(raw);
   }

@@ -76,6 +76,9 @@ public final class Layout {
 
   final boolean hasMutableField;
 
+  /** The size of such an object in the heap, without what it refers to. */
+  final int shallowBytes;
+
   /** JSON writes such an object only once, so it may be part of a cycle. */
   public final boolean hasIdentity;
 
@@ -133,9 +136,15 @@ public final class Layout {
         : new long[0];
     hasMutableField =
         fields.stream().anyMatch(part -> !Modifier.isFinal(part.field.getModifiers()));
+    shallowBytes = HeapCount.ofFields(type);
     hasIdentity = Reflection.hasAnnotation(type, JsonIdentityInfo.class);
     isValue = kind == Kind.OBJECT && ValueClasses.isValue(type);
     isDataClass = isValue && ValueClasses.isDataClass(type);
+  }
+
+  /** Returns whether a value has more than its fields, and may change. */
+  boolean hasContent() {
+    return kind != Kind.OBJECT && kind != Kind.CONSTANT && kind != Kind.ENUM;
   }
 
   /** Returns whether this is a record in which nothing can change. */

@@ -86,13 +86,15 @@ final class StateImage {
 
   private final boolean allowsViews;
   private final boolean hasDigest;
+  private final Reading reading;
   private final AncestorTracker ancestors = new AncestorTracker();
   private final IdentityHashMap<Object, Occurrence> mutables = new IdentityHashMap<>();
 
   /** The collections behind unmodifiable wrappers. Several wrappers may share one. */
   private final IdentityHashMap<Object, List<Occurrence>> viewed = new IdentityHashMap<>();
 
-  private StateImage(Standard standard, JsonSharing sharing, boolean hasDigest) {
+  private StateImage(Standard standard, JsonSharing sharing, boolean hasDigest, Reading reading) {
+    this.reading = reading;
     this.standard = standard;
     this.hasDigest = hasDigest;
     allowsViews = sharing == JsonSharing.ALLOW;
@@ -105,12 +107,18 @@ final class StateImage {
       Standard standard,
       JsonSharing sharing,
       boolean hasDigest) {
-    return new StateImage(standard, sharing, hasDigest).image(type, state, null);
+    return new StateImage(standard, sharing, hasDigest, Reading.DIRECT).image(type, state, null);
+  }
+
+  /** Returns the image of a typed state under the current rules. */
+  static @Nullable Object of(DeclaredType type, FrozenState<?> frozen, JsonSharing sharing) {
+    return new StateImage(Standard.TRACKED, sharing, true, frozen).image(type, frozen.root(), null);
   }
 
   /** Returns the image of a command, a query or a result. */
   static @Nullable Object inTransit(DeclaredType type, @Nullable Object value) {
-    return new StateImage(Standard.TRANSIT, JsonSharing.ALLOW, false).image(type, value, null);
+    return new StateImage(Standard.TRANSIT, JsonSharing.ALLOW, false, Reading.DIRECT)
+        .image(type, value, null);
   }
 
   private @Nullable Object image(DeclaredType type, @Nullable Object value, @Nullable Field place) {
@@ -188,10 +196,11 @@ final class StateImage {
   private Node node(Layout layout, Object value, @Nullable Field place) {
     @Nullable
     Object[] fields = new Object[layout.isKotlinDeque && !hasDigest ? 0 : layout.fields.size()];
+    Object owner = fields.length == 0 ? value : reading.fieldsOf(value);
     for (int i = 0; i < fields.length; i++) {
       Layout.Part part = layout.fields.get(i);
       Object content =
-          part.isBackReference() && standard == Standard.NEW_VALUE ? null : part.of(value);
+          part.isBackReference() && standard == Standard.NEW_VALUE ? null : part.of(owner);
       if (layout.isDataClass && content != null) {
         ancestors.enter();
         fields[i] = image(part.type(), content, part.field());
@@ -200,7 +209,13 @@ final class StateImage {
         fields[i] = image(part.type(), content, part.field());
       }
     }
-    return new Node(layout, content(layout, value), fields, elements(layout, value, place));
+    Object content = layout.hasContent() ? reading.contentOf(value) : value;
+    boolean isContainer = layout.kind == Kind.COLLECTION || layout.kind == Kind.MAP;
+    return new Node(
+        layout,
+        content(layout, isContainer ? value : content),
+        fields,
+        elements(layout, content, place));
   }
 
   /** Programs use a {@code byte[]} and a {@code Date} as values, and share them. */

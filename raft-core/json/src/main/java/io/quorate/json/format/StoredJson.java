@@ -48,6 +48,9 @@ public final class StoredJson<T> {
 
   private final DeclaredType declared;
 
+  /** The form for a {@link PiecewiseRestore}, once that has been needed. */
+  private volatile @Nullable StoredJson<T> piecewise;
+
   /** Creates the form of a class. */
   public static <T> StoredJson<T> of(Class<T> type) {
     return new StoredJson<>(types -> types.constructType(type));
@@ -225,6 +228,10 @@ public final class StoredJson<T> {
     return writer.writeValueAsBytes(value);
   }
 
+  void write(T value, OutputStream out) throws IOException {
+    writer.writeValue(out, value);
+  }
+
   /** Reads what {@link #write} has returned. */
   public T read(byte[] json) throws IOException {
     return read(reader, json);
@@ -245,10 +252,22 @@ public final class StoredJson<T> {
    * @throws IOException only if the stream fails
    */
   public T decode(InputStream json, @Nullable Rules rules) throws IOException {
-    ObjectReader reader =
-        rules == null ? this.reader : this.reader.withAttribute(Rules.class, rules);
+    return decode(json, rules == null ? reader : reader.withAttribute(Rules.class, rules));
+  }
+
+  T decode(InputStream json, PiecewiseRestore pieces) throws IOException {
+    StoredJson<T> form = piecewise == null ? with(PiecewiseRestore.module()) : piecewise;
+    piecewise = form;
+    return decode(
+        json,
+        form.reader
+            .withAttribute(Rules.class, Rules.CURRENT)
+            .withAttribute(PiecewiseRestore.class, pieces));
+  }
+
+  private T decode(InputStream json, ObjectReader reader) throws IOException {
     Reader text = new InputStreamReader(json, StandardCharsets.UTF_8.newDecoder());
-    try (var parser = reader.createParser(UnicodeSurrogates.unescaping(text))) {
+    try (var parser = new SharedTexts(reader.createParser(UnicodeSurrogates.unescaping(text)))) {
       return reader.readValue(parser);
     } catch (JsonProcessingException | CharacterCodingException e) {
       // Jackson may have wrapped a failure of the stream, and a damaged file fails at its end.
@@ -264,20 +283,18 @@ public final class StoredJson<T> {
 
   /** Returns a hash of the values in a state, which is never 0. */
   public long digest(T state) {
-    return measure(state).digest();
+    return measure(state, Reading.DIRECT).digest();
   }
 
   /** Returns a hash of a value that also ignores the order of its lists. */
   public long digestInAnyOrder(T value) {
-    return walking(() -> ValueDigest.of(declared, value, /* hasOrder= */ false)).digest();
+    return walking(() -> ValueDigest.of(declared, value, Reading.DIRECT, /* hasOrder= */ false))
+        .digest();
   }
 
-  /** The digest of a state, and a rough size of its JSON. */
-  public record Measure(long digest, long bytes) {}
-
   /** Returns the digest of a state together with its size. */
-  public Measure measure(T state) {
-    return walking(() -> ValueDigest.of(declared, state, /* hasOrder= */ true));
+  public Measure measure(T state, Reading reading) {
+    return walking(() -> ValueDigest.of(declared, state, reading, /* hasOrder= */ true));
   }
 
   /** Returns the highest {@code Since} that a value uses. */
@@ -301,7 +318,7 @@ public final class StoredJson<T> {
   }
 
   /** A cycle is a fault of the state, whereas an {@code Error} would stop the server. */
-  private static <V extends @Nullable Object> V walking(Supplier<V> walk) {
+  static <V extends @Nullable Object> V walking(Supplier<V> walk) {
     try {
       return walk.get();
     } catch (StackOverflowError e) {

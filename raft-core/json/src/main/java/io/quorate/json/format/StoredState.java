@@ -25,10 +25,13 @@ public final class StoredState<S> {
   private static final int LARGE_BYTES = 1 << 20;
 
   private final StoredJson<S> json;
-  private final CheckedSnapshots<S> snapshots;
+
+  /** The snapshots that read the state itself. */
+  public final CheckedSnapshots<S> snapshots;
+
   private final S empty;
 
-  /** Whether {@link #digest} is in use, or null while that is unknown. */
+  /** Whether the digest is required, or null while that is unknown. */
   private @Nullable Boolean hasDigest;
 
   /**
@@ -73,20 +76,19 @@ public final class StoredState<S> {
     }
   }
 
-  /** Returns a hash of all values in a state. */
-  public long digest(S state) {
-    hasDigest = true;
-    return json.digest(state);
+  /**
+   * Returns the digest of a state, and its size.
+   *
+   * @param isRequired whether a snapshot must fail if its restore would have another digest
+   */
+  public Measure measure(S state, boolean isRequired) {
+    hasDigest = isRequired || Boolean.TRUE.equals(hasDigest);
+    return json.measure(state, Reading.DIRECT);
   }
 
   /** Captures the state of a state machine. */
   public Capture capture(S state, StateMachine<?, ?> machine) {
     return snapshots.capture(state, usesDigest(machine));
-  }
-
-  /** Captures a typed state. */
-  public Capture capture(S state, Rules rules) {
-    return snapshots.capture(state, rules);
   }
 
   /** The first snapshot can come before the first digest. */

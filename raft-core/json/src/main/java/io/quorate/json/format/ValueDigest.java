@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Servers store digests and compare them with those of other releases, so <b>no result may ever
  * change</b>. For the same reason nothing here uses {@code hashCode()}.
  */
-final class ValueDigest {
+sealed class ValueDigest permits Fingerprint {
   private static final long STEP = 0x9e3779b97f4a7c15L;
   private static final int BYTES_PER_VALUE = 7;
 
@@ -46,27 +46,47 @@ final class ValueDigest {
   /** A rough size of the JSON of the values so far. */
   private long bytes;
 
+  private final HeapCount heap = new HeapCount();
+  private boolean hasKotlinDeque;
   private final boolean hasOrder;
+  final Reading reading;
 
-  private ValueDigest(boolean hasOrder) {
+  /** The hashes of some elements of a collection or a map. */
+  static final class Elements {
+    private final boolean isInOrder;
+    private long sum;
+    long chain;
+
+    Elements(boolean isInOrder) {
+      this.isInOrder = isInOrder;
+    }
+  }
+
+  ValueDigest(Reading reading, boolean hasOrder) {
+    this.reading = reading;
     this.hasOrder = hasOrder;
   }
 
   /** Returns the hash of a state, which is never 0, and its size. */
-  static StoredJson.Measure of(DeclaredType type, @Nullable Object state, boolean hasOrder) {
-    ValueDigest walk = new ValueDigest(hasOrder);
+  static Measure of(DeclaredType type, @Nullable Object state, Reading reading, boolean hasOrder) {
+    ValueDigest walk = new ValueDigest(reading, hasOrder);
     long hash = nonZero(walk.hash(type, state));
-    return new StoredJson.Measure(hash, walk.bytes);
+    return new Measure(hash, walk.bytes, walk.heap, walk.hasKotlinDeque);
   }
 
-  private long hash(DeclaredType type, @Nullable Object value) {
+  long hash(DeclaredType type, @Nullable Object value) {
     bytes += BYTES_PER_VALUE;
     if (value == null) {
       return 0;
     } else if (value instanceof String text) {
       bytes += text.length();
-      return ofText(text);
+      long hash = ofText(text);
+      heap.addText(text, hash);
+      return hash;
     } else if (value instanceof Long || value instanceof Integer) {
+      if (!type.isPrimitive()) {
+        heap.addNumber((Number) value);
+      }
       return mix(((Number) value).longValue());
     }
     bytes += value instanceof UUID ? UUID_BYTES : value instanceof Temporal ? TIME_BYTES : 0;
@@ -75,7 +95,13 @@ final class ValueDigest {
     if (layout.hasIdentity && !enclosing.add(value)) {
       return STEP;
     }
-    long hash = ofContent(layout, value) + ofFields(layout, value);
+    Object content = layout.hasContent() ? reading.contentOf(value) : value;
+    if (!type.isPrimitive()) {
+      heap.add(layout, value, content);
+    }
+    hasKotlinDeque |= layout.isKotlinDeque;
+    long hash = ofContent(layout, value, content)
+        + (layout.fields.isEmpty() ? 0 : ofFields(layout, reading.fieldsOf(value)));
     if (layout.hasIdentity) {
       enclosing.remove(value);
     }
@@ -87,61 +113,61 @@ final class ValueDigest {
     for (int i = 0; i < layout.fields.size(); i++) {
       Layout.Part part = layout.fields.get(i);
       bytes += part.field().getName().length();
-      long hash = part.isBackReference() ? 0 : hash(part.type(), part.of(value));
+      long hash = part.isBackReference() ? 0 : ofField(part, part.of(value));
       sum += hash == 0 ? 0 : pair(part.nameHash(), hash);
     }
     return sum;
   }
 
+  long ofField(Layout.Part part, @Nullable Object value) {
+    return hash(part.type(), value);
+  }
+
   @SuppressWarnings("EnumOrdinal") // The table has the hashes of the names.
-  private long ofContent(Layout layout, Object value) {
+  private long ofContent(Layout layout, Object value, Object content) {
     return switch (layout.kind) {
-      case CONSTANT, OPAQUE -> ofScalar(value);
+      case CONSTANT, OPAQUE -> ofScalar(content);
       case ENUM -> layout.constantHashes[((Enum<?>) value).ordinal()];
-      case PRIMITIVE_ARRAY -> countedPrimitives(value);
-      case ARRAY -> inOrder(layout.elements, Layout.elementsOf(value));
-      case COLLECTION ->
-        // A restore turns a Set.of() in a field of the type Collection into a list.
-        CollectionBehaviour.isSequence(value) && !layout.declared.isAnyCollection()
-            ? inOrder(layout.elements, (Collection<?>) value)
-            : inAnyOrder(layout.elements, (Collection<?>) value);
-      case MAP -> {
-        long sum = 0;
-        for (Map.Entry<?, ?> entry : ((Map<?, ?>) value).entrySet()) {
-          sum += ofEntry(layout, entry);
-        }
-        yield sum;
+      case PRIMITIVE_ARRAY -> countedPrimitives(content);
+      case ARRAY, COLLECTION, MAP -> {
+        Elements elements =
+            new Elements(layout.kind == Layout.Kind.ARRAY ? hasOrder : isInOrder(layout, value));
+        add(elements, layout, content);
+        yield finish(elements, value);
       }
-      case ENTRY -> ofEntry(layout, (Map.Entry<?, ?>) value);
+      case ENTRY -> ofEntry(layout, (Map.Entry<?, ?>) content);
       case REFERENCE -> {
-        Collection<?> content = Layout.elementsOf(value);
-        yield content.isEmpty() ? 0 : hash(layout.elements, content.iterator().next());
+        Collection<?> referred = Layout.elementsOf(content);
+        yield referred.isEmpty() ? 0 : hash(layout.elements, referred.iterator().next());
       }
       case OBJECT -> 0;
     };
   }
 
+  /** A restore turns a {@code Set.of()} in a field of the type {@code Collection} into a list. */
+  boolean isInOrder(Layout layout, Object collection) {
+    return hasOrder
+        && layout.kind == Layout.Kind.COLLECTION
+        && CollectionBehaviour.isSequence(collection)
+        && !layout.declared.isAnyCollection();
+  }
+
+  final void add(Elements elements, Layout layout, Object content) {
+    boolean isMap = layout.kind == Layout.Kind.MAP;
+    for (Object element : isMap ? ((Map<?, ?>) content).entrySet() : Layout.elementsOf(content)) {
+      long hash =
+          isMap ? ofEntry(layout, (Map.Entry<?, ?>) element) : hash(layout.elements, element);
+      elements.sum += isMap ? hash : pair(0, hash);
+      elements.chain = pair(elements.chain, hash);
+    }
+  }
+
+  long finish(Elements elements, Object collection) {
+    return elements.isInOrder ? elements.chain : elements.sum;
+  }
+
   private long ofEntry(Layout layout, Map.Entry<?, ?> entry) {
     return pair(hash(layout.keys, entry.getKey()), hash(layout.elements, entry.getValue()));
-  }
-
-  private long inOrder(DeclaredType type, Collection<?> elements) {
-    if (!hasOrder) {
-      return inAnyOrder(type, elements);
-    }
-    long hash = 0;
-    for (Object element : elements) {
-      hash = pair(hash, hash(type, element));
-    }
-    return hash;
-  }
-
-  private long inAnyOrder(DeclaredType type, Collection<?> elements) {
-    long sum = 0;
-    for (Object element : elements) {
-      sum += pair(0, hash(type, element));
-    }
-    return sum;
   }
 
   private long countedPrimitives(Object array) {
@@ -205,7 +231,7 @@ final class ValueDigest {
     return (Long.rotateLeft(hash, 23) + next + STEP) * STEP;
   }
 
-  private static long pair(long first, long second) {
+  static long pair(long first, long second) {
     return mix(mix(first + STEP) + second);
   }
 

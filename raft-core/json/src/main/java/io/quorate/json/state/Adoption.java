@@ -4,6 +4,7 @@ package io.quorate.json.state;
 import static java.util.Objects.requireNonNull;
 
 import io.quorate.json.format.CollectionBehaviour;
+import io.quorate.json.format.CollectionUnwrapper;
 import io.quorate.json.format.Mappers;
 import io.quorate.json.format.NewValues;
 import io.quorate.json.format.Reflection;
@@ -54,6 +55,11 @@ final class Adoption {
   /** Whether a part of a stored object has been replaced. */
   boolean hasConvertedStored;
 
+  /**
+   * Whether the present value lies in a collection that can have objects which no call has saved.
+   */
+  private boolean mayBeOld;
+
   Adoption(Places places, Pins pins, @Nullable References references) {
     this.places = places;
     this.pins = pins;
@@ -75,10 +81,10 @@ final class Adoption {
   /** Returns what a place must have instead of a value, which is mostly the value itself. */
   @Nullable
   Object adopt(Place place, @Nullable Object value, int depth) {
-    if (value == null
-        || place.isImmutable
-        || depth > Mappers.MAX_DEPTH
-        || place.formOf(value).isValue) {
+    if (value == null || place.isImmutable || depth > Mappers.MAX_DEPTH) {
+      return value;
+    } else if (place.formOf(value).isValue) {
+      noteIfContainer(place, value);
       return value;
     } else if (places.outsiders.contains(value)) {
       return converts(place) ? copy(place, value, depth) : value;
@@ -86,6 +92,12 @@ final class Adoption {
     boolean needsCopy = references != null && converts(place) && references.needsCopy(value);
     Object result = needsCopy && journal.isOld(value) ? value : adoptOnce(place, value, depth);
     return needsCopy ? copy(place, result, depth) : result;
+  }
+
+  private void noteIfContainer(Place place, Object value) {
+    if (place.isStored() && (value instanceof Collection || value instanceof Map)) {
+      var unused = places.canFreeze(CollectionUnwrapper.innermost(value));
+    }
   }
 
   private Object copy(Place place, Object value, int depth) {
@@ -113,8 +125,12 @@ final class Adoption {
     if (isRemembered) {
       adopted.put(value, value);
     }
+    boolean wasOld = mayBeOld;
+    mayBeOld |=
+        (value instanceof Collection || value instanceof Map) && Kind.of(value.getClass()) == null;
     Object result =
         value instanceof Tracked ? ofTracked(form, value, depth) : ofPlain(form, value, depth);
+    mayBeOld = wasOld;
     if (result != value && !isConstant) {
       adopted.put(value, result);
     }
@@ -244,6 +260,7 @@ final class Adoption {
 
   private Object ofParts(Form form, Object value, int depth) {
     Shape shape = form.shape;
+    noteIfContainer(form.place, value);
     if (form.place.isStored()
         && shape.isMutable
         && (value instanceof Collection || value instanceof Map)) {
@@ -268,6 +285,10 @@ final class Adoption {
         hasChanged |= parts[i] != before[i];
         hasConstants |= parts[i] != before[i] && !Shape.of(before[i]).isMutable;
       }
+    }
+    if (form.place.isStored() && (mayBeOld ? hasChanged : places.hasNestedTransients)) {
+      // The kept parts of a new object could lead back to it, and so keep it in memory.
+      journal.keep(value, shape, mayBeOld ? before : Frozen.NEW);
     }
     Object result = hasChanged ? withParts(form, value, parts, hasConstants, depth) : value;
     for (int i = 0; shape.isWritable() && i < shape.fields.length; i++) {

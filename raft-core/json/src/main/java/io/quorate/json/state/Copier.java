@@ -56,7 +56,7 @@ class Copier implements Owner {
     return copy;
   }
 
-  private static boolean isStored(Field field) {
+  static boolean isStored(Field field) {
     return !Modifier.isTransient(field.getModifiers())
         && !field.isSynthetic()
         && !field.isAnnotationPresent(JsonBackReference.class);

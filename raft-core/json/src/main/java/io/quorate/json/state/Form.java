@@ -74,7 +74,8 @@ final class Form implements Owner {
       hasOwnFormat = false;
       return;
     }
-    Binding binding = bindingOf(layout);
+    Binding binding =
+        layout.kind == Layout.Kind.OBJECT && !layout.fields.isEmpty() ? bindingOf(layout) : null;
     boolean isFieldwise = binding != null && binding.isFieldwise();
     for (Layout.Part part : layout.fields) {
       int index = Arrays.asList(shape.fields).indexOf(part.field());
@@ -98,9 +99,7 @@ final class Form implements Owner {
 
   private static @Nullable Binding bindingOf(Layout layout) {
     try {
-      return layout.kind == Layout.Kind.OBJECT && !layout.fields.isEmpty()
-          ? layout.binding()
-          : null;
+      return layout.binding();
     } catch (IllegalArgumentException contradictoryAnnotations) {
       return null;
     }
@@ -150,6 +149,18 @@ final class Form implements Owner {
 
   boolean hasTransientFields() {
     return Stream.of(fields).anyMatch(each -> !each.isStored());
+  }
+
+  /** Returns whether a serializer or an annotation could put a transient field into the JSON. */
+  boolean mayWriteTransientFields() {
+    if (!hasTransientFields()) {
+      return false;
+    }
+    Binding binding = layout().kind == Layout.Kind.OBJECT ? bindingOf(layout()) : null;
+    return place.role == Place.Role.COVERED
+        || binding == null
+        || !binding.isFieldwise()
+        || binding.hasOwnFormats();
   }
 
   /** Returns whether anything below the fields of such an object can change. */

@@ -14,6 +14,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,6 +65,9 @@ final class Journal {
 
   Rules rules = Rules.CURRENT;
 
+  /** The frozen states that are open. Any thread may remove one. */
+  final List<Frozen<?>> frozen = new CopyOnWriteArrayList<>();
+
   /** The objects in the order in which they were reached. One without children may repeat. */
   ArrayList<Saved> saved = new ArrayList<>();
 
@@ -107,8 +111,13 @@ final class Journal {
   }
 
   synchronized void beforeWrite(Store store) {
-    if (phase != Phase.IDLE && store.mark()) {
+    if (phase != Phase.IDLE && !store.mark()) {
+      return;
+    } else if (phase != Phase.IDLE) {
       written.add(store);
+    }
+    if (!frozen.isEmpty() && isStored(store)) {
+      frozen.forEach(each -> each.keep(store));
     }
   }
 
@@ -194,6 +203,9 @@ final class Journal {
       return false;
     }
     @Nullable Object[] parts = partsOf(value, form);
+    if (form.place.isStored() || form.shape.contents != null) {
+      keep(value, form.shape, parts);
+    }
     boolean leadsOn = false;
     for (int i = 0; !leadsOn && i < form.shape.childrenOf(parts); i++) {
       Object part = parts[i];
@@ -230,6 +242,13 @@ final class Journal {
       firsts.putIfAbsent(saved.get(indexed).object, saved.get(indexed));
     }
     return indexed == 0 ? null : firsts.get(value);
+  }
+
+  /** Gives the parts of an object to the frozen states, before anything changes them. */
+  void keep(Object value, Shape shape, @Nullable Object[] parts) {
+    if (!frozen.isEmpty() && shape.mayChange()) {
+      frozen.forEach(each -> each.keep(value, parts));
+    }
   }
 
   /** Returns whether an object was part of the state before the call. */

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.json.state;
 
+import io.quorate.json.format.CollectionBehaviour;
 import io.quorate.json.format.DeclaredType;
+import io.quorate.json.store.Store;
 import java.lang.reflect.Field;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** The places of one state machine's state, which come into being as its values are met. */
+@SuppressWarnings("ReferenceEquality")
 final class Places {
   private record Key(String name, DeclaredType type, Place.Role role) {}
 
@@ -31,6 +34,18 @@ final class Places {
 
   private boolean hasTransients;
 
+  /**
+   * Whether an object below the root has had a field that no snapshot has, and may refer to its
+   * parent.
+   */
+  boolean hasNestedTransients;
+
+  /** Whether a frozen state can read all stored objects so far. */
+  volatile boolean canFreeze = true;
+
+  /** Whether copies of all stored objects so far have their JSON. */
+  volatile boolean canCopy = true;
+
   Places(DeclaredType state, Outsiders outsiders) {
     this.outsiders = outsiders;
     journal = new Journal(this);
@@ -46,7 +61,31 @@ final class Places {
     return place;
   }
 
+  /**
+   * Returns whether a frozen state can read a collection, and notes it if not. It cannot find what
+   * lies behind a view.
+   */
+  boolean canFreeze(Object collection) {
+    Class<?> type = collection.getClass();
+    boolean isKnown = Store.of(collection) != null
+        || (Shape.of(collection).contents != null
+            && !CollectionBehaviour.isViewClass(type)
+            && !CollectionBehaviour.isView(collection)
+            && !Store.isView(collection));
+    if (!isKnown) {
+      canFreeze = false;
+    }
+    return isKnown;
+  }
+
   void onCreated(Form form) {
+    if (form.place.isStored()) {
+      hasNestedTransients |= form.place != root && form.hasTransientFields();
+      // A copy has no transient fields, and no identity.
+      if (form.layout().hasIdentity || form.mayWriteTransientFields()) {
+        canCopy = false;
+      }
+    }
     if (form.place.isStored() && form.shape.fields.length > 0) {
       Form first = stored.putIfAbsent(form.type, form);
       if (first != null && !first.hasFieldsLike(form)) {

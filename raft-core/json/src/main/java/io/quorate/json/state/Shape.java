@@ -111,6 +111,20 @@ final class Shape {
     return type.isRecord();
   }
 
+  /** Returns whether a call or a commit can replace a part of such an object. */
+  boolean mayChange() {
+    return isMutable || isWritable();
+  }
+
+  /** Returns an object of this class with the fields among these parts, and without a content. */
+  Object withFields(@Nullable Object[] parts) {
+    Object copy = construct();
+    for (int i = 0; i < fields.length; i++) {
+      writeField(copy, i, parts[i]);
+    }
+    return copy;
+  }
+
   /** Returns the number of parts that may be objects of the state. */
   int childrenOf(@Nullable Object[] parts) {
     return contents != null && contents.width() == 0 ? fields.length : parts.length;

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class TrackedState<S> {
   private final JsonSharing sharing;
   private final @Nullable Consumer<S> setup;
-  private final Places places;
+  final Places places;
   private final Journal journal;
 
   /** A second state that the setup has prepared, by which objects from outside are recognized. */
@@ -31,6 +31,9 @@ public final class TrackedState<S> {
 
   private Mirrors mirrors = new Mirrors();
   private S state;
+
+  /** Number of timers so far that have stored what a command may not. */
+  long faults;
 
   /**
    * Creates a state that needs {@link #load} next.
@@ -58,6 +61,8 @@ public final class TrackedState<S> {
 
   /** Lets go of the state, so that the heap need not hold it beside the next one. */
   public void drop() {
+    journal.frozen.forEach(Frozen::close);
+    places.canFreeze = true;
     state = twin;
     mirrors = new Mirrors();
   }
@@ -97,6 +102,13 @@ public final class TrackedState<S> {
     return adoption.hasConvertedStored;
   }
 
+  /** Freezes the state between two calls. */
+  Frozen<S> freeze() {
+    Frozen<S> frozen = new Frozen<>(places, state);
+    journal.frozen.add(frozen);
+    return frozen;
+  }
+
   /** Begins a command or a call of a timer. */
   public void begin() {
     journal.begin(Journal.Phase.COMMAND, state);
@@ -134,12 +146,13 @@ public final class TrackedState<S> {
     journal.close();
     try {
       Commit commit = new Commit(places, state, sharing);
-      if (journal.rules == Rules.CURRENT) {
-        var unused = commit.fault(); // It finds the shared values.
+      if (journal.rules == Rules.CURRENT && commit.fault() != null) {
+        faults++;
       }
       commit.adopt();
     } catch (RuntimeException e) {
       // The application's code has rejected a conversion. What stays plain is saved whole.
+      places.canFreeze = false;
     }
     end();
   }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.json.store;
 
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
@@ -84,6 +85,13 @@ public abstract sealed class Store implements Tracked.Source permits TreeStore, 
         : TreeStore.of(kind, comparator).fill(content);
   }
 
+  /** Returns a map with these keys and values in turn, which may only be iterated. */
+  public static Object mapForIteration(@Nullable Object[] parts) {
+    Pair[] pairs = new Pair[parts.length / 2];
+    Arrays.setAll(pairs, i -> new Pair(parts[2 * i], parts[2 * i + 1], 0));
+    return new TableStore(Kind.HASH_MAP, pairs).forIteration();
+  }
+
   /** Returns a new collection of the JDK's class for this store. */
   public final Object newShell() {
     return kind == Kind.HEAP ? view() : Shells.create(kind, this);
@@ -115,6 +123,15 @@ public abstract sealed class Store implements Tracked.Source permits TreeStore, 
 
   /** Shows each key with its value. A collection that has only one of them shows null as well. */
   public abstract void forEach(BiConsumer<@Nullable Object, @Nullable Object> action);
+
+  /** Shows a few keys with their values, as {@link #forEach} does. */
+  public abstract void forSome(int count, BiConsumer<@Nullable Object, @Nullable Object> action);
+
+  /** Returns a collection or a map with the content of a fork, which runs no code of its keys. */
+  public abstract Object forIteration();
+
+  /** Drops the content, so that each later use of the collection fails. */
+  public abstract void discard();
 
   /** Replaces each key and each value by an equal one. A table keeps its keys. */
   public abstract void replaceAll(

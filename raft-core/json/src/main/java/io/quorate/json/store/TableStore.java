@@ -205,9 +205,27 @@ final class TableStore extends Store {
   }
 
   @Override
+  public void forSome(int count, BiConsumer<@Nullable Object, @Nullable Object> action) {
+    keys().stream().limit(count).forEach(key -> action.accept(key, valueOf(key)));
+  }
+
+  @Override
+  public Object forIteration() {
+    TreeStore inOrder = new TreeStore(kind.isMap() ? Kind.LINKED_MAP : Kind.LINKED_SET, null);
+    inOrder.root = Tree.of(Arrays.copyOf((Pair[]) table, size(), Object[].class));
+    return inOrder.view();
+  }
+
+  @Override
+  public void discard() {
+    table = new Object();
+  }
+
+  @Override
   public void replaceAll(
       UnaryOperator<@Nullable Object> keys, UnaryOperator<@Nullable Object> values) {
     if (kind.isMap()) {
+      owner.beforeWrite(this);
       map().replaceAll((key, value) -> values.apply(value));
     }
   }

@@ -250,6 +250,24 @@ sealed class TreeStore extends Store permits HeapStore {
     }
   }
 
+  @Override
+  public void forSome(int count, BiConsumer<@Nullable Object, @Nullable Object> action) {
+    for (long i = 0; i < count; i++) {
+      Object element = at((int) (i * size() / count));
+      action.accept(keyOf(element), valueOf(element));
+    }
+  }
+
+  @Override
+  public Object forIteration() {
+    return kind.hasPairs() ? view() : new ListView<>(this);
+  }
+
+  @Override
+  public void discard() {
+    root = new Object();
+  }
+
   private @Nullable Object keyOf(@Nullable Object element) {
     return kind.hasPairs()
         ? ((Pair) requireNonNull(element)).key()

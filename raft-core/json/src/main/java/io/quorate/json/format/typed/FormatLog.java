@@ -27,13 +27,4 @@ public final class FormatLog {
         cause.getMessage(),
         end));
   }
-
-  static void onOutgrown(Class<?> state, long bytes) {
-    LOG.warn(
-        "{} has about {} MB as JSON, and has outgrown JSON snapshots: each one stalls the commands,"
-            + " and needs many times that size in the heap. Keep such a state in raft-sqlite; see"
-            + " docs/use/sqlite.md",
-        state.getName(),
-        bytes / 1_000_000);
-  }
 }

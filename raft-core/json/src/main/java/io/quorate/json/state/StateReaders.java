@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.json.state;
+
+import io.quorate.StateMachine;
+import io.quorate.json.format.CheckedSnapshots;
+import io.quorate.json.format.Measure;
+import io.quorate.json.format.Reading;
+import io.quorate.json.format.StoredJson;
+import io.quorate.json.format.StreamedSnapshots;
+import io.quorate.runtime.hook.FrozenDigest;
+import io.quorate.runtime.hook.Rules;
+import io.quorate.runtime.hook.StateReleasedException;
+import io.quorate.runtime.hook.StateSize;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The digests and the snapshots of a typed state. They read a frozen state on another thread if
+ * they can, and otherwise the state itself.
+ *
+ * @param <S> type of the state
+ */
+public final class StateReaders<S> {
+  private final TrackedState<S> tracked;
+  private final StoredJson<S> json;
+  private final CheckedSnapshots<S> whole;
+  private final StreamedSnapshots<S> streamed;
+  private final Consumer<StateSize> sizes;
+
+  /** The number of the state's faults at the last whole check that has passed. */
+  private volatile long checkedFaults;
+
+  /**
+   * Creates the readers of one state machine.
+   *
+   * @param sizes gets the size of the state at each digest, on any thread
+   */
+  public StateReaders(
+      TrackedState<S> tracked,
+      StoredJson<S> json,
+      CheckedSnapshots<S> whole,
+      Consumer<StateSize> sizes) {
+    this.tracked = tracked;
+    this.json = json;
+    this.whole = whole;
+    this.sizes = sizes;
+    streamed = new StreamedSnapshots<>(json, whole);
+  }
+
+  /** Returns the digest of the state. */
+  public long digest() {
+    return report(
+        json.measure(tracked.get(), Reading.DIRECT),
+        IndexSize.of(tracked.places, tracked.get()),
+        isStreamed());
+  }
+
+  private long report(Measure measure, long indexBytes, boolean isStreamed) {
+    sizes.accept(
+        isStreamed
+            ? measure.withStreamedCheck(indexBytes, streamed.needsWholeCopy())
+            : measure.withWholeCheck(indexBytes));
+    return measure.digest();
+  }
+
+  /** Freezes the state for a digest, or returns null if it cannot be frozen. */
+  public @Nullable FrozenDigest digestLater() {
+    if (!tracked.places.canFreeze) {
+      return null;
+    }
+    long indexBytes = IndexSize.of(tracked.places, tracked.get());
+    boolean isStreamed = isStreamed();
+    Frozen<S> frozen = tracked.freeze();
+    return new FrozenDigest() {
+      @Override
+      public long getAsLong() {
+        try (frozen) {
+          Measure measure = json.measure(frozen.root(), frozen);
+          var unused = frozen.root(); // A released state yields nothing.
+          return report(measure, indexBytes, isStreamed);
+        } catch (StateReleasedException e) {
+          return StateMachine.NO_DIGEST;
+        }
+      }
+
+      @Override
+      public void close() {
+        frozen.close();
+      }
+    };
+  }
+
+  /**
+   * A fingerprint does not show sharing or comparators, so it needs the verdicts of the commits.
+   */
+  private boolean isStreamed() {
+    Places places = tracked.places;
+    return places.journal.rules == Rules.CURRENT
+        && places.canFreeze
+        && places.canCopy
+        && tracked.faults == checkedFaults;
+  }
+
+  /** Captures the state. */
+  public StateMachine.Capture snapshot() {
+    if (isStreamed()) {
+      return streamed.capture(tracked.freeze());
+    }
+    long faults = tracked.faults;
+    StateMachine.Capture capture = whole.capture(tracked.get(), tracked.places.journal.rules);
+    return out -> {
+      capture.writeTo(out);
+      checkedFaults = faults;
+    };
+  }
+}
