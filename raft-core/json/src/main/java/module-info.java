@@ -21,7 +21,7 @@ module io.quorate.json {
       io.quorate.spring;
 
   // Jackson creates the filter of unused values.
-  opens io.quorate.json.format to
+  opens io.quorate.json.format.mapper to
       com.fasterxml.jackson.databind;
 
   provides com.fasterxml.jackson.databind.Module with

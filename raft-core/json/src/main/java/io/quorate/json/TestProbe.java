@@ -2,8 +2,8 @@
 package io.quorate.json;
 
 import io.quorate.json.format.StoredJson;
-import io.quorate.json.format.Variants;
 import io.quorate.json.format.VersionMarks;
+import io.quorate.json.format.mapper.Variants;
 import io.quorate.json.format.typed.FormatLog;
 import io.quorate.model.Bytes;
 import io.quorate.testing.state.TypedProbe;

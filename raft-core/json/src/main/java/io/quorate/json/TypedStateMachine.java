@@ -64,6 +64,11 @@ public final class TypedStateMachine<S> extends StateMachineHooks
 
   private Rules rules = Rules.CURRENT;
 
+  /** Whether a node will run this state machine, and has not yet named the rules of its log. */
+  private boolean awaitsRules;
+
+  private boolean hasTakenBack;
+
   /** Creates a replica, unless the service has these faults of its types, or further ones. */
   TypedStateMachine(TypedService<S> service, List<String> faults) {
     this.service = service;
@@ -122,6 +127,7 @@ public final class TypedStateMachine<S> extends StateMachineHooks
   public RaftNode.Builder<TypedCommand<S, ?>, Bytes> configure(
       RaftNode.Builder<TypedCommand<S, ?>, Bytes> node) {
 
+    awaitsRules = true;
     if (service.settings.keepKeys != null) {
       node.keys(Codec.bytes(), service.settings.keepKeys, service.settings.maxKeys);
     }
@@ -150,6 +156,7 @@ public final class TypedStateMachine<S> extends StateMachineHooks
 
   @Override
   protected void useRules(Rules next) {
+    awaitsRules = false;
     if (next != rules) {
       rules = next;
       replace(stored.read(empty, rules));
@@ -168,6 +175,16 @@ public final class TypedStateMachine<S> extends StateMachineHooks
   }
 
   @Override
+  protected boolean hasTakenBack() {
+    return hasTakenBack;
+  }
+
+  @Override
+  protected Capture snapshotForCurrentRules() {
+    return readers.snapshotForCurrentRules();
+  }
+
+  @Override
   protected Object testProbe() {
     return new TestProbe<>(this);
   }
@@ -179,6 +196,11 @@ public final class TypedStateMachine<S> extends StateMachineHooks
 
   @Override
   public Bytes apply(Entry<TypedCommand<S, ?>> entry) {
+    if (awaitsRules) {
+      // An exception would fail only this command.
+      throw new AssertionError(
+          "a TypedStateMachine must be the state machine of its node, and no other one may wrap it");
+    }
     TypedCommand<S, ?> command = entry.command();
     Replies replies = service.commands.repliesOf(command);
     service.commands.requireSupport(command, entry.version());
@@ -204,6 +226,7 @@ public final class TypedStateMachine<S> extends StateMachineHooks
     try {
       result = command.apply(state(), context);
     } catch (RefusedException e) {
+      hasTakenBack = tracked.progress() != Progress.NONE;
       tracked.rollBack();
       return Replies.of(e);
     }

@@ -14,7 +14,6 @@ import io.quorate.runtime.hook.StateMachineHooks;
 import io.quorate.runtime.hook.StateReleasedException;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
@@ -138,7 +137,7 @@ class FrozenStateTest {
         .isInstanceOf(IOException.class)
         .hasMessage("Stream closed");
     awaitCollected(old);
-    Reference.reachabilityFence(capture);
+    capture.close();
   }
 
   @Test

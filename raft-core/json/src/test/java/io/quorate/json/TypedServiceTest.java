@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.Codec;
 import io.quorate.CommandFailedException;
+import io.quorate.Entry;
 import io.quorate.OutcomeUnknownException;
+import io.quorate.RaftNode;
 import io.quorate.ReadConsistency;
 import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
@@ -272,6 +274,16 @@ class TypedServiceTest {
         .map(replica::apply)
         .containsExactly("!no job", "[\"a\"]", "null", "?");
     assertThat(SERVICE.remoteQuery.name()).isEqualTo("typed");
+  }
+
+  @Test
+  @SuppressWarnings("UnnecessaryMethodReference") // It is the wrapper.
+  void aStateMachineBehindAWrapperAppliesNothing() {
+    var machine = SERVICE.newStateMachine();
+    var unused = machine.configure(RaftNode.builder(machine::apply, SERVICE.commandCodec()));
+    assertThatThrownBy(() -> machine.apply(new Entry<>(1, 1, new Submit("a"))))
+        .isInstanceOf(Error.class)
+        .hasMessageContaining("wrap");
   }
 
   sealed interface Untyped extends TypedCommand<Jobs, Object> {}

@@ -10,7 +10,6 @@ import io.quorate.model.LogEntry;
 import io.quorate.model.StateDigest;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.hook.FrozenDigest;
-import io.quorate.runtime.hook.MeasuredState;
 import io.quorate.runtime.hook.StateMachineHooks;
 import io.quorate.runtime.hook.StateSize;
 import io.quorate.spi.LogLimit;
@@ -211,7 +210,7 @@ public final class DigestScheduler {
 
   /** Returns whether the last digest before a stop can be much older than a second. */
   public boolean isPaced() {
-    return stateMachine instanceof MeasuredState;
+    return StateSize.of(stateMachine).jsonBytes() > 0;
   }
 
   /** Lets the worker take a digest if the state machine can, unless the last one is under way. */

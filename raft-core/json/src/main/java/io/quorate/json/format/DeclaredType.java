@@ -9,6 +9,8 @@ import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
 import com.fasterxml.jackson.databind.type.TypeFactory;
+import io.quorate.json.format.mapper.SealedTypes;
+import io.quorate.json.format.mapper.StoredFields;
 import io.quorate.runtime.hook.Rules;
 import java.io.IOException;
 import java.lang.invoke.MethodType;

@@ -4,6 +4,8 @@ package io.quorate.json.format;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
+import io.quorate.json.format.mapper.Mappers;
+import io.quorate.json.format.mapper.TransientContentCheck;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 

@@ -3,6 +3,7 @@ package io.quorate.json.format;
 
 import static java.util.Objects.requireNonNull;
 
+import io.quorate.json.format.mapper.DefaultValueFields;
 import java.math.BigDecimal;
 import java.util.Collection;
 import java.util.IdentityHashMap;

@@ -8,6 +8,7 @@ import io.quorate.json.format.CollectionBehaviour.Order;
 import io.quorate.json.format.Layout.Kind;
 import io.quorate.json.format.StateImage.Node;
 import io.quorate.json.format.StateImage.Shared;
+import io.quorate.json.format.mapper.DefaultValueFields;
 import java.lang.reflect.Field;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonIdentityInfo;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quorate.json.Since;
+import io.quorate.json.format.mapper.DefaultValueFields;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
@@ -211,7 +212,7 @@ public final class Layout {
   }
 
   /** Returns the fields of an instance that are declared outside the JDK and are not transient. */
-  static List<Field> storedFields(Class<?> type) {
+  public static List<Field> storedFields(Class<?> type) {
     return Reflection.instanceFields(type).stream()
         .filter(field -> !Modifier.isTransient(field.getModifiers()))
         .toList();

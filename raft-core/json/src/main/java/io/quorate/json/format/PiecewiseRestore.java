@@ -18,6 +18,7 @@ import com.fasterxml.jackson.databind.deser.std.StringCollectionDeserializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.type.CollectionType;
 import com.fasterxml.jackson.databind.type.MapType;
+import io.quorate.json.format.mapper.TrackedInstances;
 import io.quorate.json.store.Kind;
 import io.quorate.json.store.Store;
 import io.quorate.runtime.hook.Rules;

@@ -42,7 +42,7 @@ public final class Reflection {
   }
 
   /** Returns the fields of an instance that are declared in source code outside the JDK. */
-  static List<Field> instanceFields(Class<?> type) {
+  public static List<Field> instanceFields(Class<?> type) {
     return hierarchy(type)
         .takeWhile(each -> !JdkValues.isOfJdk(each))
         .flatMap(each -> Stream.of(each.getDeclaredFields()))

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
 import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
 import io.quorate.json.Since;
+import io.quorate.json.format.mapper.DefaultValueFields;
 import java.util.List;
 import java.util.function.Function;
 

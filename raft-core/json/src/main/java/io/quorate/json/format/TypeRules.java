@@ -11,6 +11,8 @@ import com.fasterxml.jackson.databind.deser.BeanDeserializer;
 import com.fasterxml.jackson.databind.deser.DefaultDeserializationContext;
 import com.fasterxml.jackson.databind.deser.ValueInstantiator;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
+import io.quorate.json.format.mapper.DefaultValueFields;
+import io.quorate.json.format.mapper.MapKeys;
 import java.lang.reflect.Modifier;
 import java.util.Map;
 import java.util.PriorityQueue;

@@ -4,6 +4,7 @@ package io.quorate.json.format;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.quorate.json.format.bytecode.ClassFile;
+import io.quorate.json.format.mapper.SealedTypes;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.json.format;
 
+import io.quorate.json.format.mapper.DefaultValueFields;
 import java.lang.reflect.Array;
 import java.math.BigDecimal;
 import java.math.BigInteger;

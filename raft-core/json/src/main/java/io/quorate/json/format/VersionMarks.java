@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import com.fasterxml.jackson.databind.util.ClassUtil;
 import io.quorate.json.Since;
+import io.quorate.json.format.mapper.DefaultValueFields;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.util.Collections;
@@ -69,7 +70,7 @@ public final class VersionMarks {
         : marked instanceof Class<?> type ? type.getSimpleName() : "";
   }
 
-  static boolean isAfter(@Nullable Since since, int version) {
+  public static boolean isAfter(@Nullable Since since, int version) {
     return since != null && since.value() > version;
   }
 

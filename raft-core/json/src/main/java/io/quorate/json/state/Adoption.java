@@ -5,10 +5,10 @@ import static java.util.Objects.requireNonNull;
 
 import io.quorate.json.format.CollectionBehaviour;
 import io.quorate.json.format.CollectionUnwrapper;
-import io.quorate.json.format.Mappers;
 import io.quorate.json.format.NewValues;
 import io.quorate.json.format.Reflection;
-import io.quorate.json.format.TrackedInstances;
+import io.quorate.json.format.mapper.Mappers;
+import io.quorate.json.format.mapper.TrackedInstances;
 import io.quorate.json.store.Kind;
 import io.quorate.json.store.Owner;
 import io.quorate.json.store.Store;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.json.state;
 
-import io.quorate.json.format.Mappers;
+import io.quorate.json.format.mapper.Mappers;
 import java.util.IdentityHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

@@ -15,13 +15,13 @@ final class Commit {
   private final Places places;
   private final Journal journal;
   private final Changes changes;
-  private final Verdict verdict;
+  private final CommitCheck check;
 
   Commit(Places places, Object state, JsonSharing sharing) {
     this.places = places;
     journal = places.journal;
     changes = new Changes(journal);
-    verdict = new Verdict(places, changes, state, sharing);
+    check = new CommitCheck(places, changes, state, sharing);
   }
 
   /**
@@ -29,7 +29,7 @@ final class Commit {
    */
   @Nullable
   String fault() {
-    return changes.hasStoredChange ? verdict.fault() : null;
+    return changes.hasStoredChange ? check.fault() : null;
   }
 
   /** Converts the new values. */
@@ -39,12 +39,12 @@ final class Commit {
       if (journal.rules == Rules.PREVIEW_9 || places.hasTransients()) {
         changes.additions.forEach(each -> pins.scan(each.place(), each.value(), 0));
       }
-      Adoption adoption = new Adoption(places, pins, verdict.references);
+      Adoption adoption = new Adoption(places, pins, check.references);
       adopt(adoption, /* areStored= */ true);
       adopt(adoption, /* areStored= */ false);
       adoption.finish();
     }
-    for (Object table : verdict.exactness.rehashed) {
+    for (Object table : check.exactness.rehashed) {
       Form form = requireNonNull(journal.formOf(Store.of(table)));
       Contents.refill(table, Contents.elementsOf(Adoption.sorted(form, table)));
     }
@@ -54,7 +54,7 @@ final class Commit {
   private void adopt(Adoption adoption, boolean areStored) {
     Map<Journal.Saved, @Nullable Object[]> replaced = Map.of();
     for (Changes.Addition each : changes.additions) {
-      if (each.place().isStored() != areStored || verdict.references.isGone(each.container())) {
+      if (each.place().isStored() != areStored || check.references.isGone(each.container())) {
         continue;
       }
       Object value = adoption.adopt(each.place(), each.value(), areStored ? each.depth() : 0);

@@ -4,7 +4,7 @@ package io.quorate.json.state;
 import io.quorate.json.format.CollectionBehaviour;
 import io.quorate.json.format.CollectionUnwrapper;
 import io.quorate.json.format.JdkValues;
-import io.quorate.json.format.Mappers;
+import io.quorate.json.format.mapper.Mappers;
 import io.quorate.json.store.Store;
 import io.quorate.runtime.hook.Rules;
 import java.util.AbstractList;

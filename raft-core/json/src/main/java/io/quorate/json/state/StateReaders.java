@@ -11,6 +11,8 @@ import io.quorate.runtime.hook.FrozenDigest;
 import io.quorate.runtime.hook.Rules;
 import io.quorate.runtime.hook.StateReleasedException;
 import io.quorate.runtime.hook.StateSize;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -99,6 +101,22 @@ public final class StateReaders<S> {
         && places.canFreeze
         && places.canCopy
         && tracked.faults == checkedFaults;
+  }
+
+  /** Captures a state under the old rules, and also checks its restore under the current ones. */
+  public StateMachine.Capture snapshotForCurrentRules() {
+    long digest = digest();
+    StateMachine.Capture capture = snapshot();
+    return out -> {
+      var bytes = new ByteArrayOutputStream();
+      capture.writeTo(bytes);
+      if (json.digest(json.decode(new ByteArrayInputStream(bytes.toByteArray()), Rules.CURRENT))
+          != digest) {
+        throw new IllegalStateException(
+            "a constructor of the state depends on the class or the order of a hash table that it gets");
+      }
+      bytes.writeTo(out);
+    };
   }
 
   /** Captures the state. */

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.json.format;
+package io.quorate.json.format.mapper;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeName;
@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.cfg.MapperConfig;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
 import com.fasterxml.jackson.databind.jsontype.NamedType;
+import io.quorate.json.format.JdkValues;
 import java.lang.reflect.Modifier;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Lets Jackson store sealed types without annotations. The property {@code @type} has the simple
  * name of the class, and can name only a permitted one.
  */
-final class SealedTypes extends StoredFields {
+public final class SealedTypes extends StoredFields {
 
   private static final long serialVersionUID = 1;
 
@@ -49,7 +50,7 @@ final class SealedTypes extends StoredFields {
    * An enum whose constants have bodies is sealed too. Each JDK seals more of its own classes, and
    * that must not change the format.
    */
-  static boolean isSealed(Class<?> type) {
+  public static boolean isSealed(Class<?> type) {
     return type.isSealed() && !type.isEnum() && !JdkValues.isOfJdk(type);
   }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.json.format;
+package io.quorate.json.format.mapper;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.BeanDescription;
@@ -8,6 +8,8 @@ import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
 import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
+import io.quorate.json.format.Layout;
+import io.quorate.json.format.Reflection;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -19,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Such a class has a constant {@code INSTANCE}, a private constructor without parameters, and no
  * other constructor or field of an instance. It may inherit final fields.
  */
-final class Singletons extends BeanDeserializerModifier {
+public final class Singletons extends BeanDeserializerModifier {
   private static final long serialVersionUID = 1;
 
   @Override

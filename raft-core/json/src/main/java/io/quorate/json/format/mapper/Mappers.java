@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.json.format;
+package io.quorate.json.format.mapper;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
@@ -25,7 +25,7 @@ public final class Mappers {
 
   private Mappers() {}
 
-  static JsonMapper.Builder builder() {
+  public static JsonMapper.Builder builder() {
     JacksonNameAliases names = new JacksonNameAliases();
     return JsonMapper.builder(factory())
         .annotationIntrospector(AnnotationIntrospector.pair(names, new SealedTypes()))

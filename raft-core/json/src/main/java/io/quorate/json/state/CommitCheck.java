@@ -5,8 +5,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.quorate.json.JsonSharing;
 import io.quorate.json.format.Difference;
-import io.quorate.json.format.Mappers;
 import io.quorate.json.format.NewValues;
+import io.quorate.json.format.mapper.Mappers;
 import io.quorate.json.store.Store;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Servers replay their logs with these verdicts, so <b>no verdict may ever change</b>. Each
  * depends only on the values and on their declared types.
  */
-final class Verdict {
+final class CommitCheck {
   private final Places places;
   private final Journal journal;
   private final Changes changes;
@@ -39,7 +39,7 @@ final class Verdict {
 
   private boolean hasRemovals;
 
-  Verdict(Places places, Changes changes, Object state, JsonSharing sharing) {
+  CommitCheck(Places places, Changes changes, Object state, JsonSharing sharing) {
     this.places = places;
     this.changes = changes;
     this.state = state;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.json.format;
+package io.quorate.json.format.mapper;
 
 import com.fasterxml.jackson.annotation.JacksonAnnotation;
 import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * value would be lost in the log and in snapshots. Only {@link OmitIfUnused} and
  * {@link SinceFields} omit a field.
  */
-class StoredFields extends JacksonAnnotationIntrospector {
+public class StoredFields extends JacksonAnnotationIntrospector {
   private static final long serialVersionUID = 1;
 
   private static final Set<Class<?>> LOSSY = Set.of(
@@ -35,7 +35,7 @@ class StoredFields extends JacksonAnnotationIntrospector {
       JsonIncludeProperties.class);
 
   /** Returns whether an annotation is one of Jackson that the codec obeys. */
-  static boolean applies(Annotation annotation) {
+  public static boolean applies(Annotation annotation) {
     Class<?> type = annotation.annotationType();
     return !LOSSY.contains(type)
         && (type.isAnnotationPresent(JacksonAnnotation.class)

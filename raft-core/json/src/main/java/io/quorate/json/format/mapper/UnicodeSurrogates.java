@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.json.format;
+package io.quorate.json.format.mapper;
 
 import java.io.IOException;
 import java.io.Reader;
@@ -11,11 +11,11 @@ import java.util.HexFormat;
  * From 2.21 on, it refuses them in the key of a map: some versions always, and others if a half is
  * missing. All versions accept the characters themselves.
  */
-final class UnicodeSurrogates {
+public final class UnicodeSurrogates {
   private UnicodeSurrogates() {}
 
   /** Replaces the escapes within the array of a text, and returns the new length. */
-  static int unescape(CharBuffer text) {
+  public static int unescape(CharBuffer text) {
     char[] chars = text.array();
     int length = 0;
     int next = 0;
@@ -46,7 +46,7 @@ final class UnicodeSurrogates {
   }
 
   /** Returns a reader that replaces the escapes in the same way, a part at a time. */
-  static Reader unescaping(Reader source) {
+  public static Reader unescaping(Reader source) {
     return new Unescaping(source);
   }
 

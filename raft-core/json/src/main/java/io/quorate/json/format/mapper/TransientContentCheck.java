@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.json.format;
+package io.quorate.json.format.mapper;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.BeanDescription;
@@ -13,6 +13,8 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
 import com.fasterxml.jackson.databind.ser.impl.UnknownSerializer;
 import com.fasterxml.jackson.databind.ser.std.BeanSerializerBase;
+import io.quorate.json.format.JdkValues;
+import io.quorate.json.format.Reflection;
 import io.quorate.json.format.bytecode.JavaSerialization;
 import java.io.IOException;
 import java.lang.reflect.Modifier;
@@ -23,11 +25,11 @@ import java.util.stream.Stream;
  * Refuses to write the fields of a class that keeps its content in {@code transient} fields and
  * saves it with a {@code writeObject}, as Guava's multimaps do. The JSON would lack that content.
  */
-final class TransientContentCheck extends BeanSerializerModifier {
+public final class TransientContentCheck extends BeanSerializerModifier {
   private static final long serialVersionUID = 1;
 
   /** The failure of a write, to which Jackson adds the path. */
-  static final class Refusal extends JsonMappingException {
+  public static final class Refusal extends JsonMappingException {
     private static final long serialVersionUID = 1;
 
     private Refusal(JsonGenerator out, Class<?> type) {
@@ -44,7 +46,7 @@ final class TransientContentCheck extends BeanSerializerModifier {
     }
   }
 
-  static SimpleModule module() {
+  public static SimpleModule module() {
     return new SimpleModule("hidden").setSerializerModifier(new TransientContentCheck());
   }
 
@@ -57,7 +59,7 @@ final class TransientContentCheck extends BeanSerializerModifier {
     return writesFields && hidesContent(bean) ? new Refuser() : writer;
   }
 
-  static boolean hidesContent(BeanDescription bean) {
+  public static boolean hidesContent(BeanDescription bean) {
     List<Class<?>> classes = Stream.<Class<?>>iterate(
             bean.getBeanClass(),
             type -> type != null && !JdkValues.isOfJdk(type),

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.json.format;
+package io.quorate.json.format.mapper;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.util.JsonParserDelegate;
@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
  * A parser that returns the same object for a short text that it has seen recently. A state often
  * has one constant in a million places, and its restored copy should need no more heap.
  */
-final class SharedTexts extends JsonParserDelegate {
+public final class SharedTexts extends JsonParserDelegate {
   private static final int MAX_LENGTH = 64;
 
   private final @Nullable String[] recent = new String[4096];
 
-  SharedTexts(JsonParser parser) {
+  public SharedTexts(JsonParser parser) {
     super(parser);
   }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.json.format;
+package io.quorate.json.format.mapper;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonParser;
@@ -17,6 +17,7 @@ import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
 import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
 import io.quorate.json.OmitIfUnused;
 import io.quorate.json.Since;
+import io.quorate.json.format.JdkValues;
 import java.io.IOException;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Array;
@@ -41,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * The rules for a field that is null, 0, false or empty. The reader ignores it if the class lacks
  * it, and the writer omits it if it has {@link OmitIfUnused}.
  */
-final class DefaultValueFields extends DeserializationProblemHandler {
+public final class DefaultValueFields extends DeserializationProblemHandler {
   static final JsonInclude.Value OMISSION = JsonInclude.Value.empty().withValueFilter(Filter.class);
 
   private static final Set<Object> EMPTY = Set.of(
@@ -57,12 +58,12 @@ final class DefaultValueFields extends DeserializationProblemHandler {
       Set.of(OmitIfUnused.class.getName(), Since.class.getName(), "io.quorate.spring.OmitIfUnused");
 
   /** Returns whether a field has either {@code OmitIfUnused}, or {@link Since}. */
-  static boolean isMarked(Field field) {
+  public static boolean isMarked(Field field) {
     return Stream.of(field.getDeclaredAnnotations()).anyMatch(DefaultValueFields::isMark);
   }
 
   /** Returns whether a member has the mark, which Jackson also gives to the accessor of a field. */
-  static boolean isMarked(Annotated element) {
+  public static boolean isMarked(Annotated element) {
     AnnotationMap all =
         element instanceof AnnotatedMember member ? member.getAllAnnotations() : null;
     return all != null
@@ -94,7 +95,7 @@ final class DefaultValueFields extends DeserializationProblemHandler {
     };
   }
 
-  static boolean isUnused(@Nullable Object value) {
+  public static boolean isUnused(@Nullable Object value) {
     if (value == null) {
       return true;
     } else if (value instanceof BigDecimal number) {
@@ -152,7 +153,7 @@ final class DefaultValueFields extends DeserializationProblemHandler {
   }
 
   /** Returns why the first value of a field does not fit its mark, or null. */
-  static @Nullable String wrongInitializer(BeanDescription bean, AnnotatedMember field) {
+  public static @Nullable String wrongInitializer(BeanDescription bean, AnnotatedMember field) {
     if (!isMarked(field)
         || bean.findDefaultConstructor() == null
         || bean.isRecordType()
@@ -167,7 +168,7 @@ final class DefaultValueFields extends DeserializationProblemHandler {
   }
 
   /** Returns whether a value is an empty {@code Optional}, or one of its primitive forms. */
-  static boolean isEmptyOptional(Object value) {
+  public static boolean isEmptyOptional(Object value) {
     return !(value instanceof Boolean || value instanceof Character)
         && EMPTY.stream().anyMatch(value::equals);
   }

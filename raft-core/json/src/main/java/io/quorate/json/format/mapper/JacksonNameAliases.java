@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.json.format;
+package io.quorate.json.format.mapper;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -14,6 +14,7 @@ import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
+import io.quorate.json.format.Reflection;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * the {@code @JsonNaming} and {@code @EnumNaming} of Jackson 2 decide what is written. So when the
  * imports of a class move to Jackson 3, it writes its Java names, and its log has both kinds.
  */
-final class JacksonNameAliases extends NopAnnotationIntrospector {
+public final class JacksonNameAliases extends NopAnnotationIntrospector {
   private static final long serialVersionUID = 1;
   private static final String JACKSON_3 = "tools.jackson.databind.annotation.";
 

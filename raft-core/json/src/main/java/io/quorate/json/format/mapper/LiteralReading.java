@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.json.format;
+package io.quorate.json.format.mapper;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.StreamReadFeature;
@@ -14,6 +14,7 @@ import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.util.ClassUtil;
+import io.quorate.json.format.JdkValues;
 import java.io.IOException;
 import java.time.Year;
 import java.util.Calendar;
@@ -23,10 +24,10 @@ import java.util.Date;
  * The reading of JSON that a person may have typed. It refuses what Jackson would otherwise guess,
  * such as 12 for {@code 12.99}, or a date for a number. Stored JSON is never read in this way.
  */
-final class LiteralReading extends BeanDeserializerModifier {
+public final class LiteralReading extends BeanDeserializerModifier {
   private static final long serialVersionUID = 1;
 
-  static void configure(JsonMapper.Builder mapper) {
+  public static void configure(JsonMapper.Builder mapper) {
     mapper
         .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
         .enable(DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.json.format;
+package io.quorate.json.format.mapper;
 
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.JavaType;
@@ -12,12 +12,13 @@ import com.fasterxml.jackson.databind.ser.std.StdKeySerializers;
  * Refuses keys of the application that Jackson would write with {@code toString()}. It would read
  * the key {@code Name[value=a]} as {@code new Name("Name[value=a]")}, without an error.
  */
-final class MapKeys extends BeanSerializerModifier {
+public final class MapKeys extends BeanSerializerModifier {
   private static final long serialVersionUID = 1;
 
-  static final String REPAIR = "Use a string as the key, or nested maps. Or give the class a method"
-      + " with @JsonValue that returns a String, and a static method with @JsonCreator that takes"
-      + " this String.";
+  public static final String REPAIR =
+      "Use a string as the key, or nested maps. Or give the class a method"
+          + " with @JsonValue that returns a String, and a static method with @JsonCreator that takes"
+          + " this String.";
 
   @Override
   public JsonSerializer<?> modifyKeySerializer(

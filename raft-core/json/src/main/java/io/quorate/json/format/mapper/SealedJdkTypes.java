@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.json.format;
+package io.quorate.json.format.mapper;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.BeanDescription;
@@ -22,7 +22,7 @@ import java.util.Set;
  * with the name of their class, as in {@code ["RegularEnumSet",["A"]]}. Both forms are read on each
  * JDK.
  */
-final class SealedJdkTypes extends BeanDeserializerModifier {
+public final class SealedJdkTypes extends BeanDeserializerModifier {
   private static final long serialVersionUID = 1;
   private static final Set<Class<?>> SCALARS =
       Set.of(ZoneId.class, InetAddress.class, ByteBuffer.class);
