@@ -267,7 +267,9 @@ class ExactCodecTest {
   void setsOfSetsAreSortedOnce() {
     Nest nest = new Nest(null);
     for (int i = 0; i < 100; i++) {
-      nest = new Nest(Set.of(nest, new Nest(Set.of())));
+      // The order of Set.of differs between runs, so each run gets both.
+      Nest empty = new Nest(Set.of());
+      nest = new Nest(i % 2 == 0 ? Set.of(nest, empty) : Set.of(empty, nest));
     }
     assertThat(JsonCodec.of(Nest.class).encode(nest).size()).isPositive();
   }

@@ -221,8 +221,7 @@ final class ImageComparison {
     if (inFields != null) {
       return inFields;
     }
-    Difference inOrder = inOrder(live, copy);
-    return inOrder == null || hasOrder ? inOrder : inAnyOrder(live, copy);
+    return hasOrder || haveSameKeys(live, copy) ? inOrder(live, copy) : inAnyOrder(live, copy);
   }
 
   private @Nullable Difference ofFields(Node live, Node copy) {
@@ -280,7 +279,25 @@ final class ImageComparison {
     return null;
   }
 
-  /** Finds a partner for each element among those whose key has the same hash. */
+  /**
+   * Returns whether two sets or maps have the same strings or numbers as keys, in the same order.
+   */
+  private static boolean haveSameKeys(Node live, Node copy) {
+    for (int i = 0; i < live.elements().length; i += width(live)) {
+      Object key = live.elements()[i];
+      if (key instanceof Node
+          || key instanceof Shared
+          || !Objects.equals(key, copy.elements()[i])) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /**
+   * Finds a partner for each element among those whose key has the same hash. It compares no pair
+   * twice, because a set of sets would then cost twice for each level.
+   */
   private @Nullable Difference inAnyOrder(Node live, Node copy) {
     Map<Integer, List<Integer>> unmatched = new HashMap<>();
     for (int i = 0; i < copy.elements().length; i += width(copy)) {
@@ -291,18 +308,20 @@ final class ImageComparison {
     for (int i = 0; i < live.elements().length; i += width(live)) {
       Object key = live.elements()[i];
       List<Integer> candidates = unmatched.getOrDefault(hash(key), List.of());
-      int partner = 0;
-      while (partner < candidates.size()
-          && ofPart(live, 0, key, copy.elements()[candidates.get(partner)]) != null) {
-        partner++;
+      Difference found = null;
+      int partner = -1;
+      for (int next = 0; partner < 0 && next < candidates.size(); next++) {
+        found = ofPart(live, 0, key, copy.elements()[candidates.get(next)]);
+        partner = found == null ? candidates.remove(next) : -1;
       }
-      if (partner == candidates.size()) {
+      if (partner >= 0 && width(live) == 2) {
+        found = ofPart(live, 1, live.elements()[i + 1], copy.elements()[partner + 1]);
+      } else if (partner < 0 && found == null) {
         // The element has no partner, so another one can only suggest the cause.
-        return Objects.requireNonNullElse(
-            ofElement(live, i, copy, candidates.isEmpty() ? i : candidates.get(0)),
+        found = Objects.requireNonNullElse(
+            ofElement(live, i, copy, i),
             new Difference(path() + "[*]", OTHER_VALUE, "what JSON gives it"));
       }
-      Difference found = ofElement(live, i, copy, candidates.remove(partner));
       if (found != null) {
         return found;
       }
