@@ -20,6 +20,9 @@ module io.quorate.json {
   exports io.quorate.json.format to
       io.quorate.spring;
 
+  // The test tools compare the states of two JsonStateMachines.
+  opens io.quorate.json to
+      io.quorate.testing;
   // Jackson creates the filter of unused values.
   opens io.quorate.json.format.mapper to
       com.fasterxml.jackson.databind;

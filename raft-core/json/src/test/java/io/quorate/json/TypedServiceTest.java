@@ -170,10 +170,10 @@ class TypedServiceTest {
       assertThatThrownBy(() -> cluster.await(jobs.callOnce("key", new Finish())))
           .hasMessage("no job");
       assertThat(jobs.query(new Waiting()).join()).containsExactly("b");
-      // The change feed omits a command that a vote has failed.
+      // The change feed omits a refused command, and its retry.
       assertThat(cluster.await(cluster.node(cluster.leader()).changes(1)).entries())
           .map(entry -> (Object) entry.command())
-          .containsExactly(new Finish(), new Submit("b"));
+          .containsExactly(new Submit("b"));
     });
   }
 
