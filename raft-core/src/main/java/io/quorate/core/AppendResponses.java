@@ -88,16 +88,15 @@ final class AppendResponses {
 
   /**
    * Tells the leader that the state machine has failed, once the failure is on disk. For that, this
-   * server repeats its last answer.
+   * server repeats its last answer. That one may still wait for the disk, but lacks the failure.
    */
   void reportFailure() {
     AppendEntriesResponse last = lastAnswer;
     if (last != null
         && applying.failures().durablyFailed() != null
         && isForLeader(last)
-        && last.result() instanceof Accepted accepted
-        && accepted.matchIndex() <= state.persistence.durableIndex()) {
-      state.send(repeat(last, accepted));
+        && last.result() instanceof Accepted accepted) {
+      state.acknowledge(repeat(last, accepted), accepted.matchIndex());
     }
   }
 
