@@ -105,8 +105,9 @@ public interface Codec<C> {
   }
 
   /**
-   * Returns a codec for longs, as eight bytes in big-endian order. It ignores further bytes, but
-   * warns once, because they usually come from another codec.
+   * Returns a codec for longs, as eight bytes in big-endian order. A server refuses a client's
+   * command or question with further bytes. Elsewhere, as in an old log, the codec ignores them,
+   * and warns once.
    */
   static Codec<Long> int64() {
     return new Int64Codec();

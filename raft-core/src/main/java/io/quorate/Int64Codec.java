@@ -2,12 +2,13 @@
 package io.quorate;
 
 import io.quorate.model.Bytes;
+import io.quorate.runtime.hook.ExactCodec;
 import io.quorate.text.SafeLogger;
 import java.nio.BufferUnderflowException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The codec of {@link Codec#int64}. */
-final class Int64Codec implements Codec<Long> {
+final class Int64Codec implements Codec<Long>, ExactCodec {
   private final AtomicBoolean hasWarned = new AtomicBoolean();
 
   /** Starts the logging system only when there is something to say. */
@@ -22,6 +23,14 @@ final class Int64Codec implements Codec<Long> {
       bytes[i] = (byte) (number >>> (Byte.SIZE * (Long.BYTES - 1 - i)));
     }
     return Bytes.wrap(bytes);
+  }
+
+  @Override
+  public void requireExact(Bytes bytes) {
+    if (bytes.size() > Long.BYTES) {
+      throw new IllegalArgumentException("Codec.int64() has got " + bytes.size()
+          + " bytes instead of 8: use the same codec on both sides");
+    }
   }
 
   @Override

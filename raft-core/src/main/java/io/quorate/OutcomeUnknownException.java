@@ -2,6 +2,7 @@
 package io.quorate;
 
 import io.quorate.model.Internal;
+import io.quorate.text.LegacyPhrases;
 
 /**
  * The server accepted the request, but does not know its outcome. A command may have been applied
@@ -24,7 +25,11 @@ public final class OutcomeUnknownException extends RaftException {
    * of such an exception on another server.
    */
   public OutcomeUnknownException(String reason) {
-    this(reason.startsWith(PREFIX) ? reason : PREFIX + reason, false);
+    this(
+        reason.startsWith(PREFIX) || reason.startsWith(LegacyPhrases.RESULT_REFUSED)
+            ? reason
+            : PREFIX + reason,
+        reason.startsWith(LegacyPhrases.RESULT_REFUSED));
   }
 
   private OutcomeUnknownException(String message, boolean isHandled) {

@@ -17,6 +17,7 @@ import io.quorate.runtime.apply.Application;
 import io.quorate.runtime.apply.ClientAccess;
 import io.quorate.runtime.apply.NoStateMachine;
 import io.quorate.runtime.context.KeySettings;
+import io.quorate.runtime.hook.ExactCodec;
 import io.quorate.runtime.start.NodeSettings;
 import io.quorate.runtime.start.StartMode;
 import io.quorate.spi.LogStorage;
@@ -674,7 +675,10 @@ public interface RaftNode<C, R> extends AutoCloseable {
       requireNonNull(answer, "answer");
       UnaryOperator<Bytes> known = queries.put(
           query.name(),
-          question -> query.answer().encode(answer.apply(query.question().decode(question))));
+          question -> query
+              .answer()
+              .encode(answer.apply(
+                  query.question().decode(ExactCodec.check(query.question(), question)))));
       if (known != null) {
         throw new IllegalArgumentException("there are two queries \"" + query.name() + "\"");
       }
@@ -706,8 +710,9 @@ public interface RaftNode<C, R> extends AutoCloseable {
       }
       watches.put(
           query.name(),
-          question ->
-              condition.apply(query.question().decode(question)).map(query.answer()::encode));
+          question -> condition
+              .apply(query.question().decode(ExactCodec.check(query.question(), question)))
+              .map(query.answer()::encode));
       return this;
     }
 

@@ -163,7 +163,7 @@ public interface StateMachine<C, R> {
   /**
    * Captures the present state. This must be fast, because the server applies nothing meanwhile:
    * use a copy-on-write structure, for example, or the snapshot of a database. Another thread
-   * writes the capture later.
+   * writes the capture later. A server does not start if {@link #restore} is missing.
    *
    * @return the capture, or null if this state machine has no snapshots
    */

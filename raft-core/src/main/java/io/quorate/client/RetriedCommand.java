@@ -132,7 +132,10 @@ public final class RetriedCommand {
   public RaftException failure(ClientResponse response) {
     String reason = response.content().toUtf8();
     return switch (response.outcome()) {
-      case RESULT_LOST -> OutcomeUnknownException.ofLostResult();
+      case RESULT_LOST ->
+        reason.startsWith(LegacyPhrases.RESULT_REFUSED)
+            ? new OutcomeUnknownException(reason)
+            : OutcomeUnknownException.ofLostResult();
       // One server can refuse a command that another one has accepted before.
       case REFUSED ->
         retries.isUnknown()

@@ -124,6 +124,7 @@ final class EffectHandler<C, R> {
       parts.snapshots.transfers().post(new SnapshotTransfers.Cancel(cancel.to()));
     } else if (effect instanceof Effect.ConfigurationChanged changed) {
       sender.update(coreHandle.id(), coreHandle.view());
+      coreHandle.onConfiguration(changed.configuration());
       parts.announcer.onChange();
       observer.on(new NodeEvent.ConfigurationChanged(changed.configuration()));
       parts.rules.onConfiguration(changed.configuration());

@@ -15,6 +15,7 @@ import io.quorate.runtime.digest.StoredDigests;
 import io.quorate.runtime.hook.StateMachineHooks;
 import io.quorate.runtime.rules.RulesSwitch;
 import io.quorate.runtime.start.NodeSettings;
+import io.quorate.runtime.start.RestoreCheck;
 import io.quorate.runtime.start.StartMode;
 import io.quorate.runtime.start.StartObserver;
 import io.quorate.runtime.start.StoredState;
@@ -112,6 +113,7 @@ public final class NodeStarter {
     try {
       checkEntrySizes(settings.config(), server.resources().transport().maxEntryBytes());
       checkVersion(settings);
+      RestoreCheck.require(settings.stateMachine());
       if (settings.stateMachine() instanceof DurableStateMachine) {
         FirstSnapshots.warnOfLostHistory(settings.config().snapshots(), settings.group());
       }

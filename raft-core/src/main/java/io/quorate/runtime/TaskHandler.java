@@ -83,7 +83,7 @@ final class TaskHandler<C, R> {
     }
     parts.rules.beforeCommands(now, input -> driver.step(now, input), parts.admin::ended);
     parts.proposals.order().release(parts.core, now, held -> mayBegin(held, now), toPropose);
-    if (!toPropose.isEmpty() && parts.rules.holdsCommands()) {
+    if (!toPropose.isEmpty() && (parts.rules.holdsCommands() || hasEarlyCommand(toPropose))) {
       // Their senders try again soon, as they do during a transfer of the leadership.
       parts.proposals.onRefused(
           new Effect.ProposalsRefused(List.copyOf(toPropose), Refusal.TRANSFERRING));
@@ -161,6 +161,16 @@ final class TaskHandler<C, R> {
         parts.proposals.open().onRejected(rejected.proposal());
       }
     }
+  }
+
+  /** Returns whether a command has passed the gate only because the version was not known yet. */
+  private boolean hasEarlyCommand(List<Proposal> proposals) {
+    for (Proposal proposal : proposals) {
+      if (proposal instanceof PendingProposal<?, ?> own && own.earlyRefusal(parts.core) != null) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Returns whether the leadership of a proposal has ended, and fails the proposal then. */

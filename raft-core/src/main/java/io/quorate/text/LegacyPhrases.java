@@ -71,6 +71,10 @@ public final class LegacyPhrases {
 
   private static final Pattern REFUSAL = Pattern.compile("(?<![Cc]onnection )" + HANDSHAKE_REFUSED);
 
+  /** The beginning of the message about a result that the codec of a server has refused. */
+  public static final String RESULT_REFUSED =
+      "the command was applied, but the codec has refused its result: ";
+
   private LegacyPhrases() {}
 
   /** Returns whether a connection has failed in its handshake, and not at a closed port. */

@@ -21,6 +21,7 @@ import io.quorate.runtime.start.StartMode;
 import io.quorate.runtime.storage.ServerResources;
 import io.quorate.runtime.worker.ThreadWorkers;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -56,6 +57,11 @@ class NodeOnThreadsTest {
     @Override
     public Capture snapshot() {
       return out -> {};
+    }
+
+    @Override
+    public void restore(InputStream in) {
+      throw new UnsupportedOperationException("no test restores this state");
     }
   }
 
@@ -225,6 +231,11 @@ class NodeOnThreadsTest {
             released.countDown();
           }
         };
+      }
+
+      @Override
+      public void restore(InputStream in) {
+        throw new UnsupportedOperationException("no test restores this state");
       }
     }));
     assertThat(leads.await(30, TimeUnit.SECONDS)).isTrue();

@@ -25,8 +25,11 @@ import io.quorate.runtime.backpressure.ByteBudget;
 import io.quorate.runtime.backpressure.NodeMemory;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.context.ProposalLinger;
+import io.quorate.runtime.hook.ExactCodec;
+import io.quorate.runtime.hook.StateMachineHooks;
 import io.quorate.runtime.proposal.CommandAccount;
 import io.quorate.runtime.proposal.PendingProposal;
+import io.quorate.runtime.proposal.VersionNeed;
 import io.quorate.runtime.read.LeaseReads;
 import io.quorate.runtime.read.PendingFeedRead;
 import io.quorate.runtime.read.PendingRead;
@@ -124,6 +127,7 @@ public final class Admission<C, R> {
     long deadline = deadline(now, timeout);
     Bytes encoded;
     C decoded;
+    VersionNeed need;
     try {
       // A separator in a text could make another command out of this one, and that could be valid.
       application.stateMachine().validate(command);
@@ -141,6 +145,7 @@ public final class Admission<C, R> {
         return refused(e);
       }
       application.stateMachine().validate(decoded);
+      need = needOf(decoded);
       if (key == null) {
         KeyedCommand.checkPlain(encoded);
       } else {
@@ -162,6 +167,7 @@ public final class Admission<C, R> {
     }
     PendingProposal<C, R> proposal =
         new PendingProposal<>(encoded, decoded, charged, now, deadline, fence);
+    proposal.need(need);
     if (!linger.post(proposal, now)) {
       proposal.fail(proposal.stopped("closed"));
     }
@@ -188,7 +194,34 @@ public final class Admission<C, R> {
     if (kind == EntryKind.SESSION_COMMAND) {
       decoded = decode(KeyedCommand.commandIn(payload.from(SessionCommand.HEADER_BYTES)));
     }
-    return PendingProposal.ofClient(kind, payload, decoded, charge(kind, payload), now, deadline);
+    VersionNeed need = decoded == null ? null : needOf(decoded);
+    PendingProposal<C, Bytes> proposal =
+        PendingProposal.ofClient(kind, payload, decoded, charge(kind, payload), now, deadline);
+    proposal.need(need);
+    return proposal;
+  }
+
+  /** Returns the need of a command for a later version than this server knows, or null. */
+  private @Nullable VersionNeed needOf(C command) {
+    int version = node.core().version();
+    IllegalArgumentException first = whyNotIn(version, command);
+    if (first == null) {
+      return null;
+    }
+    do {
+      version++;
+    } while (version < application.stateMachine().version() && whyNotIn(version, command) != null);
+    return new VersionNeed(
+        version, CommandFailedException.ofRefusal(Failures.describe(first), first));
+  }
+
+  private @Nullable IllegalArgumentException whyNotIn(int version, C command) {
+    try {
+      StateMachineHooks.requireVersion(application.stateMachine(), command, version);
+      return null;
+    } catch (IllegalArgumentException e) {
+      return e;
+    }
   }
 
   /**
@@ -348,6 +381,7 @@ public final class Admission<C, R> {
 
   /** Decodes a command and checks it, so that no broken command reaches the log. */
   private C decode(Bytes encoded) {
+    ExactCodec.check(application.codec(), encoded);
     C decoded = decodeUnchecked(encoded);
     application.stateMachine().validate(decoded);
     return decoded;

@@ -19,8 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses the requests of this server's own callers if their answers would be wrong or late: its
- * state is marked as diverged, or its backlog outlasts the request timeout. The requests of other
- * servers and of operators do not pass here. Only the loop uses an object.
+ * state is marked as diverged, or its backlog outlasts the request timeout. It also refuses a
+ * command that needs a later version. The requests of other servers and of operators do not pass
+ * here. Only the loop uses an object.
  */
 public final class RequestGate {
   private final NodeId self;
@@ -42,6 +43,17 @@ public final class RequestGate {
     if (core.isDivergedAndNotChosen()) {
       // A watch begins with a read of its own, which passes here too.
       return request instanceof PendingWatch ? null : ofDivergence(request);
+    }
+    if (request instanceof PendingProposal<?, ?> command) {
+      RaftException early = command.earlyRefusal(core);
+      if (early != null
+          && core.leader() != null
+          && !core.configurationAt(core.lastIndex()).isEmpty()) {
+        // An earlier attempt has followed a raise that was never committed.
+        return command.mayBeApplied()
+            ? new OutcomeUnknownException(String.valueOf(early.getMessage()))
+            : early;
+      }
     }
     Backlog backlog = core.backlog();
     if (backlog == null || !waitsFor(backlog, request)) {

@@ -4,9 +4,9 @@
  * and queues it.
  *
  * <p>Runs on the caller's thread, which is {@code clients} for a remote client. {@code RequestGate}
- * runs on the loop. May use {@code admin}, {@code apply}, {@code backpressure}, {@code health},
- * {@code metrics}, {@code proposal}, {@code read}, {@code request}, {@code snapshot},
- * {@code context}, {@code network} and {@code worker}.
+ * runs on the loop. May use {@code hook}, {@code admin}, {@code apply}, {@code backpressure},
+ * {@code health}, {@code metrics}, {@code proposal}, {@code read}, {@code request},
+ * {@code snapshot}, {@code context}, {@code network} and {@code worker}.
  */
 @NullMarked
 package io.quorate.runtime.admission;

@@ -42,6 +42,7 @@ import io.quorate.session.SkippedCommands;
 import io.quorate.spi.LogLimit;
 import io.quorate.spi.LogOutline;
 import io.quorate.text.Failures;
+import io.quorate.text.LegacyPhrases;
 import io.quorate.text.SafeLogger;
 import java.time.Duration;
 import java.time.Instant;
@@ -345,7 +346,7 @@ final class CommandApplier<C, R> {
       refusals = sessions.refused();
     }
     if (keys != null && KeyedCommand.isIn(entry)) {
-      Bytes outcome = encode(result, keys.results());
+      Bytes outcome = encode(result, keys.results()).bytes;
       if (outcome != null) {
         sessions.keepResult(entry, outcome);
         lastResultIndex = entry.index();
@@ -355,7 +356,7 @@ final class CommandApplier<C, R> {
   }
 
   private void succeed(LogEntry entry, R result, @Nullable PendingProposal<C, R> proposal) {
-    Bytes outcome =
+    Encoded outcome =
         clients == null || entry.kind() == EntryKind.COMMAND ? null : keep(result, entry, clients);
     if (proposal == null) {
       return;
@@ -370,14 +371,16 @@ final class CommandApplier<C, R> {
   }
 
   private void acknowledge(
-      long index, PendingProposal<C, R> proposal, R result, @Nullable Bytes outcome) {
+      long index, PendingProposal<C, R> proposal, R result, @Nullable Encoded outcome) {
     undone.onAcknowledged(index);
     if (!proposal.isOfClient()) {
       proposal.applied(result);
-    } else if (outcome != null) {
-      proposal.answer(CachedOutcome.resultIn(outcome));
-    } else {
+    } else if (outcome == null) {
       proposal.fail(OutcomeUnknownException.ofLostResult());
+    } else if (outcome.bytes != null) {
+      proposal.answer(CachedOutcome.resultIn(outcome.bytes));
+    } else {
+      proposal.fail(new OutcomeUnknownException(LegacyPhrases.RESULT_REFUSED + outcome.refusal));
     }
   }
 
@@ -433,27 +436,28 @@ final class CommandApplier<C, R> {
 
   /**
    * Keeps the result of a remote client's command, because the client may send the command again.
-   * Returns the kept outcome. Returns null if the command has another origin, or if the codec
-   * fails.
+   * Returns null if the command has another origin.
    */
-  private @Nullable Bytes keep(R result, LogEntry entry, ClientAccess<R> access) {
-    Bytes outcome = sessions.isOfClient() ? encode(result, access.results()) : null;
-    if (outcome != null) {
-      sessions.respond(entry, outcome);
+  private @Nullable Encoded keep(R result, LogEntry entry, ClientAccess<R> access) {
+    Encoded outcome = sessions.isOfClient() ? encode(result, access.results()) : null;
+    if (outcome != null && outcome.bytes != null) {
+      sessions.respond(entry, outcome.bytes);
     }
     return outcome;
   }
 
-  /** Returns a result as a kept outcome, or null if the codec fails. */
-  private @Nullable Bytes encode(R result, Codec<R> results) {
+  /** A result as a kept outcome, or else the reason why the codec has refused it. */
+  private record Encoded(@Nullable Bytes bytes, String refusal) {}
+
+  private Encoded encode(R result, Codec<R> results) {
     try {
-      return result == null
-          ? CachedOutcome.OF_NULL
-          : CachedOutcome.ofResult(results.encode(result));
+      return new Encoded(
+          result == null ? CachedOutcome.OF_NULL : CachedOutcome.ofResult(results.encode(result)),
+          "");
     } catch (Throwable e) {
       // The command was applied nevertheless, on all servers alike.
       FAILURES.log(end -> Failures.log(LOG, "a result could not be encoded" + end, e));
-      return null;
+      return new Encoded(null, Failures.describe(e));
     }
   }
 

@@ -36,17 +36,29 @@ public final class CoreHandle {
   private final Workers.Worker<LoopTask> loop;
   private final DeferredInputs diskReports;
   private final DeferredInputs applyReports;
+  private volatile int version;
 
   public CoreHandle(GroupId id, RaftCore core, Workers.Worker<LoopTask> loop) {
     this.id = id;
     this.core = core;
     this.loop = loop;
+    this.version = core.versionAt(core.lastIndex());
     this.diskReports = new DeferredInputs(loop);
     this.applyReports = new DeferredInputs(loop);
   }
 
   public GroupId id() {
     return id;
+  }
+
+  /** Returns the latest version of the commands that this server knows, without a lock. */
+  public int version() {
+    return version;
+  }
+
+  /** Notes the newest configuration. Only the loop calls this. */
+  public void onConfiguration(ClusterConfiguration configuration) {
+    version = configuration.version();
   }
 
   /** Queues an input for the core. The loop takes it with its next batch. */

@@ -38,8 +38,8 @@ public abstract class StateMachineHooks extends MeasuredState {
   protected void useSecret(Bytes secret) {}
 
   /**
-   * Throws if a new command needs a later version than the cluster has. Any thread calls it, beside
-   * {@code validate}.
+   * Throws an {@code IllegalArgumentException} if a new command needs a later version than the
+   * cluster has. Any thread calls it, beside {@code validate}.
    */
   protected void requireVersion(Object command, int version) {}
 

@@ -84,6 +84,8 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
   /** Term in which the command must enter the log, or 0 for any. */
   private final long fence;
 
+  private @Nullable VersionNeed versionNeed;
+
   private EntryKind kind;
 
   /** The command as bytes. Its session and number come first while it has them. */
@@ -209,6 +211,22 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
   @Override
   public Bytes command() {
     return payload;
+  }
+
+  /** Sets what the command needs. Call this before the loop gets the proposal. */
+  public void need(@Nullable VersionNeed need) {
+    versionNeed = need;
+  }
+
+  /** Returns the refusal of a command that needs a later version than the core knows, or null. */
+  public @Nullable RaftException earlyRefusal(RaftCore core) {
+    return versionNeed == null || versionNeed.isMet(core) ? null : versionNeed.refusal();
+  }
+
+  /** Returns whether this failure is that refusal. */
+  @SuppressWarnings("ReferenceEquality")
+  public boolean isEarlyRefusal(Throwable failure) {
+    return versionNeed != null && versionNeed.refusal() == failure;
   }
 
   /** Returns whether this proposal must not enter the log any more. */

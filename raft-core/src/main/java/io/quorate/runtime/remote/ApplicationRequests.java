@@ -5,6 +5,7 @@ import static io.quorate.runtime.remote.Responses.refuse;
 import static io.quorate.runtime.remote.Responses.respond;
 import static io.quorate.runtime.remote.Responses.responseTo;
 import static io.quorate.runtime.remote.Responses.useAnotherServer;
+import static java.util.Objects.requireNonNull;
 
 import io.quorate.Applied;
 import io.quorate.Changes;
@@ -151,13 +152,20 @@ final class ApplicationRequests<C, R> {
       CompletableFuture<?> unused = proposal
           .future()
           .whenComplete((applied, failure) ->
-              responder.accept(failure == null ? done(applied) : responseTo(failure)));
+              responder.accept(failure == null ? done(applied) : failureOf(proposal, failure)));
     } catch (Throwable e) {
       // The command is valid, so the client may send it again. A refusal would be final.
       checked.remove(proposal);
       proposal.fail(e);
       responder.accept(ClientResponse.of(Outcome.UNKNOWN, Failures.describe(e)));
     }
+  }
+
+  /** A refusal is no outcome in the log, so another server may have accepted an earlier attempt. */
+  private static ClientResponse failureOf(PendingProposal<?, ?> proposal, Throwable failure) {
+    return proposal.isEarlyRefusal(failure)
+        ? ClientResponse.of(Outcome.REFUSED, Failures.describe(requireNonNull(failure.getCause())))
+        : responseTo(failure);
   }
 
   /** Returns the answer to a command whose size keeps it out, or null. */

@@ -27,6 +27,7 @@ import io.quorate.runtime.start.NodeSettings;
 import io.quorate.runtime.start.StartMode;
 import io.quorate.runtime.storage.ServerResources;
 import java.io.IOException;
+import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -53,6 +54,11 @@ class IdleSnapshotTest {
       @Override
       public Capture snapshot() {
         return out -> out.write(1);
+      }
+
+      @Override
+      public void restore(InputStream in) {
+        throw new UnsupportedOperationException("no test restores this state");
       }
     };
     FaultyStorage storage = FaultyStorage.holding(

@@ -12,6 +12,7 @@ import io.quorate.memory.MemoryLogStorage;
 import io.quorate.memory.MemorySnapshotStore;
 import io.quorate.runtime.SteppedServer;
 import java.io.IOException;
+import java.io.InputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +46,11 @@ class StaggeredSnapshotsTest {
     public Capture snapshot() {
       snapshotSteps.add(step);
       return out -> out.write(new byte[stateBytes]);
+    }
+
+    @Override
+    public void restore(InputStream in) {
+      throw new UnsupportedOperationException("no test restores this state");
     }
   }
 

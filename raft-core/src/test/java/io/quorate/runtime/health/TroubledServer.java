@@ -24,6 +24,7 @@ import io.quorate.runtime.storage.ServerResources;
 import io.quorate.runtime.worker.ThreadWorkers;
 import io.quorate.runtime.worker.Workers;
 import java.io.IOException;
+import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -107,6 +108,11 @@ final class TroubledServer implements AutoCloseable {
     @Override
     public Capture snapshot() {
       return snapshot.get();
+    }
+
+    @Override
+    public void restore(InputStream in) {
+      throw new UnsupportedOperationException("no test restores this state");
     }
   }
 

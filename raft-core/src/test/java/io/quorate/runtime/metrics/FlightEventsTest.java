@@ -10,6 +10,7 @@ import io.quorate.memory.MemorySnapshotStore;
 import io.quorate.runtime.SteppedNode;
 import io.quorate.runtime.context.NodeEvent;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,6 +77,11 @@ class FlightEventsTest {
       @Override
       public Capture snapshot() {
         return out -> {};
+      }
+
+      @Override
+      public void restore(InputStream in) {
+        throw new UnsupportedOperationException("no test restores this state");
       }
     });
     node.leading();

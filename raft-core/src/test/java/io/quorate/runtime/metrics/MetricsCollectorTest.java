@@ -17,6 +17,7 @@ import io.quorate.model.RaftRole;
 import io.quorate.runtime.SteppedNode;
 import io.quorate.runtime.SteppedWorkers;
 import io.quorate.runtime.context.NodeEvent.RoleChanged;
+import java.io.InputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -114,6 +115,11 @@ class MetricsCollectorTest {
       @Override
       public Capture snapshot() {
         return out -> {};
+      }
+
+      @Override
+      public void restore(InputStream in) {
+        throw new UnsupportedOperationException("no test restores this state");
       }
     });
     node.leading().workers.pass(10 * MILLI);

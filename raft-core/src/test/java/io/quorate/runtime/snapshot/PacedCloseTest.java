@@ -14,6 +14,7 @@ import io.quorate.memory.MemoryNetwork;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.pace.PacedOutput;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,6 +50,11 @@ class PacedCloseTest {
     @Override
     public Capture snapshot() {
       return this;
+    }
+
+    @Override
+    public void restore(InputStream in) {
+      throw new UnsupportedOperationException("no test restores this state");
     }
 
     @Override

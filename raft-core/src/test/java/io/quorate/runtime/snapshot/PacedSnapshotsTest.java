@@ -14,6 +14,7 @@ import io.quorate.memory.MemorySnapshotStore;
 import io.quorate.runtime.SteppedServer;
 import io.quorate.runtime.pace.PacedOutput;
 import java.io.IOException;
+import java.io.InputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,6 +57,11 @@ class PacedSnapshotsTest {
           out.write(new byte[PacedOutput.STEP_BYTES]);
         }
       };
+    }
+
+    @Override
+    public void restore(InputStream in) {
+      throw new UnsupportedOperationException("no test restores this state");
     }
   }
 

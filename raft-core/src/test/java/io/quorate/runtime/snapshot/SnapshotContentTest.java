@@ -43,6 +43,11 @@ class SnapshotContentTest {
       return this::write;
     }
 
+    @Override
+    public void restore(InputStream in) {
+      throw new UnsupportedOperationException("no test restores this state");
+    }
+
     private void write(OutputStream out) {
       PrintStream text = new PrintStream(out, false, StandardCharsets.UTF_8);
       text.println("first half");

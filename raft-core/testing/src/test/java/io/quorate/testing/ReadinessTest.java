@@ -11,6 +11,7 @@ import io.quorate.StateMachine;
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
 import java.io.IOException;
+import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -68,6 +69,11 @@ class ReadinessTest {
             throw new IOException("No space left on device");
           }
         };
+      }
+
+      @Override
+      public void restore(InputStream in) {
+        throw new UnsupportedOperationException("no test restores this state");
       }
     };
     servers.form();

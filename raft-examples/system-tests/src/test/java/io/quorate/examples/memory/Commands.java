@@ -3,6 +3,7 @@ package io.quorate.examples.memory;
 
 import io.quorate.Entry;
 import io.quorate.StateMachine;
+import java.io.InputStream;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -27,5 +28,10 @@ final class Commands implements StateMachine<String, String> {
   @Override
   public Capture snapshot() {
     return out -> out.write(0);
+  }
+
+  @Override
+  public void restore(InputStream in) {
+    throw new UnsupportedOperationException("no test restores this state");
   }
 }
