@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.rules;
+import io.quorate.concurrent.Waits;
 
 import static java.util.Objects.requireNonNullElse;
 
@@ -90,7 +91,7 @@ final class UpgradeFinish {
 
   private static Indexed<Bytes> outcomeOf(CompletableFuture<Indexed<Bytes>> done) throws Refused {
     try {
-      return done.join();
+      return Waits.join(done);
     } catch (CompletionException e) {
       throw new Refused(
           "the state has no snapshot: " + Failures.describe(requireNonNullElse(e.getCause(), e)));
