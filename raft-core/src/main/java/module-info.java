@@ -74,11 +74,29 @@ module io.quorate {
       io.quorate.transport.netty;
   exports io.quorate.text to
       quorate.cli,
+      io.quorate.json,
       io.quorate.micrometer,
       io.quorate.sqlite,
       io.quorate.storage.rocksdb,
       io.quorate.structures,
       io.quorate.testing,
+      io.quorate.transport.netty;
+  exports io.quorate.backup.output to
+      quorate.cli,
+      io.quorate.transport.netty;
+  exports io.quorate.directory to
+      quorate.cli;
+  exports io.quorate.message.extension to
+      io.quorate.testing,
+      io.quorate.transport.netty;
+  exports io.quorate.model.internal to
+      quorate.cli,
+      io.quorate.testing,
+      io.quorate.transport.netty;
+  exports io.quorate.spi.disk to
+      quorate.cli,
+      io.quorate.spring,
+      io.quorate.storage.rocksdb,
       io.quorate.transport.netty;
 
   // The contract kits name the field in which a message or a stored value differs.

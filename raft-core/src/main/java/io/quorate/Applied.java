@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate;
 
-import io.quorate.model.NodeId;
-import java.util.List;
-
 /**
  * The outcome of a successful proposal. A majority of the servers has stored the command, and the
  * state machine has applied it.
@@ -26,28 +23,4 @@ import java.util.List;
  * @param term term of the leader that accepted the command
  * @param <R> type of the results
  */
-@SuppressWarnings("InlineMeSuggester") // The annotation @InlineMe would be a further dependency.
-public record Applied<R>(R result, long index, long term) {
-  /**
-   * Creates an outcome. The last argument has no effect.
-   *
-   * @deprecated Leave out the last argument.
-   */
-  @Deprecated
-  public Applied(R result, long index, long term, List<NodeId> acknowledgedBy) {
-    this(result, index, term);
-  }
-
-  /**
-   * Returns an empty list, because only the leader knows which servers have stored a command, and
-   * any server can propose one.
-   *
-   * @deprecated Read on any server with {@link ReadConsistency#after}, which waits until that
-   *     server has applied the command. On the leader, {@link RaftStatus.Follower#matchIndex} tells
-   *     who has stored it.
-   */
-  @Deprecated
-  public List<NodeId> acknowledgedBy() {
-    return List.of();
-  }
-}
+public record Applied<R>(R result, long index, long term) {}

@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  * <p>{@link Builder} explains each setting. Servers of one cluster can have different settings, for
  * example during a rolling upgrade.
  */
-@SuppressWarnings("InlineMeSuggester") // The annotation @InlineMe would be a further dependency.
 public final class RaftConfig {
   /** The default settings. */
   public static final RaftConfig DEFAULT = builder().build();
@@ -162,40 +161,6 @@ public final class RaftConfig {
   /** Returns the rules for taking, keeping and sending snapshots. */
   public SnapshotPolicy snapshots() {
     return values.snapshots;
-  }
-
-  /**
-   * Returns these settings with another election timeout, and heartbeats at a tenth of it.
-   *
-   * @deprecated Use {@link #toBuilder} and {@link Builder#electionTimeout}.
-   */
-  @Deprecated
-  public RaftConfig withElectionTimeout(Duration timeout) {
-    return toBuilder().electionTimeout(timeout).build();
-  }
-
-  /**
-   * Returns these settings with another election timeout and another heartbeat interval.
-   *
-   * @deprecated Use {@link #toBuilder}, {@link Builder#electionTimeout} and then
-   *     {@link Builder#heartbeatInterval}.
-   */
-  @Deprecated
-  public RaftConfig withTimes(Duration electionTimeout, Duration heartbeatInterval) {
-    return toBuilder()
-        .electionTimeout(electionTimeout)
-        .heartbeatInterval(heartbeatInterval)
-        .build();
-  }
-
-  /**
-   * Returns these settings with another timeout of requests.
-   *
-   * @deprecated Use {@link #toBuilder} and {@link Builder#requestTimeout}.
-   */
-  @Deprecated
-  public RaftConfig withRequestTimeout(Duration timeout) {
-    return toBuilder().requestTimeout(timeout).build();
   }
 
   private static void requirePositive(String name, Duration value) {

@@ -2,6 +2,7 @@
 package io.quorate;
 
 import io.quorate.model.Internal;
+import io.quorate.text.FailureReason;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,6 +88,7 @@ public abstract sealed class RaftException extends RuntimeException
    * @hidden
    */
   @Internal
+  @SuppressWarnings("exports")
   public static <E extends RaftException> E withReason(FailureReason reason, E failure) {
     ((RaftException) failure).failureReason = reason;
     return failure;
@@ -98,6 +100,7 @@ public abstract sealed class RaftException extends RuntimeException
    * @hidden
    */
   @Internal
+  @SuppressWarnings("exports")
   public static FailureReason reasonOf(Throwable failure) {
     return failure instanceof RaftException own && own.failureReason != null
         ? own.failureReason

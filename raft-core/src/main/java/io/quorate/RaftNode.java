@@ -4,6 +4,7 @@ package io.quorate;
 import static java.util.Objects.requireNonNull;
 
 import io.quorate.backup.Backup;
+import io.quorate.concurrent.RequestFuture;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.GroupId;
@@ -21,7 +22,6 @@ import io.quorate.runtime.hook.ExactCodec;
 import io.quorate.runtime.start.NodeSettings;
 import io.quorate.runtime.start.StartMode;
 import io.quorate.spi.LogStorage;
-import io.quorate.spi.RequestFuture;
 import io.quorate.spi.SnapshotStore;
 import io.quorate.spi.Transport;
 import java.io.IOException;

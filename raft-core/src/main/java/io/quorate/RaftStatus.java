@@ -40,7 +40,6 @@ import org.jspecify.annotations.Nullable;
  * @param followers all other members, as the leader sees them; empty on other servers
  * @param stopReason reason why this server has stopped, or null while it runs
  */
-@SuppressWarnings("InlineMeSuggester") // The annotation @InlineMe would be a further dependency.
 public record RaftStatus(
     NodeId self,
     RaftRole role,
@@ -61,73 +60,11 @@ public record RaftStatus(
     @Nullable String stopReason) {
 
   /**
-   * Creates the status of a server whose disk has room and whose state machine is not stuck.
-   *
-   * @deprecated Use the constructor with all components.
-   */
-  @Deprecated
-  public RaftStatus(
-      NodeId self,
-      RaftRole role,
-      long term,
-      @Nullable NodeId leader,
-      long firstIndex,
-      long lastIndex,
-      long commitIndex,
-      long lastApplied,
-      ClusterConfiguration configuration,
-      long configurationIndex,
-      long snapshotIndex,
-      boolean removed,
-      boolean lostDisk,
-      List<Follower> followers,
-      @Nullable String stopReason) {
-    this(
-        self,
-        role,
-        term,
-        leader,
-        firstIndex,
-        lastIndex,
-        commitIndex,
-        lastApplied,
-        configuration,
-        configurationIndex,
-        snapshotIndex,
-        removed,
-        lostDisk,
-        /* diskFull= */ false,
-        /* stalledIndex= */ 0,
-        followers,
-        stopReason);
-  }
-
-  /**
    * Returns whether this server knows that {@link #configuration} is committed. Otherwise
    * {@link RaftNode#committedConfiguration} has the last one that is.
    */
   public boolean configurationCommitted() {
     return !configuration.isEmpty() && configurationIndex <= commitIndex;
-  }
-
-  /**
-   * Returns whether this server was removed from the cluster.
-   *
-   * @deprecated Use {@link #removed()}.
-   */
-  @Deprecated
-  public boolean outside() {
-    return removed;
-  }
-
-  /**
-   * Returns whether this server has lost the disk on which it became a member.
-   *
-   * @deprecated Use {@link #lostDisk()}.
-   */
-  @Deprecated
-  public boolean forgetful() {
-    return lostDisk;
   }
 
   /**
@@ -152,26 +89,6 @@ public record RaftStatus(
       boolean diskFull,
       @Nullable StateDifference difference,
       Duration silentFor) {
-    /**
-     * Creates a follower that has just answered, has room on its disk, and has the same state as
-     * the leader.
-     *
-     * @deprecated Use the constructor with all components.
-     */
-    @Deprecated
-    public Follower(NodeId id, String state, long matchIndex, boolean lostDisk) {
-      this(id, state, matchIndex, lostDisk, /* diskFull= */ false, null, Duration.ZERO);
-    }
-
-    /**
-     * Returns whether the follower has lost the disk on which it became a member.
-     *
-     * @deprecated Use {@link #lostDisk()}.
-     */
-    @Deprecated
-    public boolean forgetful() {
-      return lostDisk;
-    }
 
     @Override
     public String toString() {

@@ -11,13 +11,13 @@ import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;
 import io.quorate.model.Fork;
-import io.quorate.model.ForkPoint;
 import io.quorate.model.GroupId;
 import io.quorate.model.HardState;
 import io.quorate.model.LogEntry;
 import io.quorate.model.NodeId;
 import io.quorate.model.RecoveredLog;
 import io.quorate.model.UnknownFormatException;
+import io.quorate.model.internal.ForkPoint;
 import io.quorate.repair.DamagedLogTruncation;
 import io.quorate.repair.TokenFloor;
 import io.quorate.runtime.feature.Extensions;
@@ -258,7 +258,10 @@ public final class Recovery {
    * @see #skip(LogStorage, long)
    */
   public static void skip(Path dataDirectory, GroupId group, long index) throws IOException {
-    OfflineRepair.skip(dataDirectory, group, index);
+    NodeId self = ServerDirectory.owner(dataDirectory);
+    try (LogStorage storage = ServerDirectory.openLog(dataDirectory, self)) {
+      skip(storage, group, index);
+    }
   }
 
   /**

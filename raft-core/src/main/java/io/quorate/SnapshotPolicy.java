@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  * <p>The groups of a {@link RaftServer} stagger their snapshots. Each group except group 0 lowers
  * the three limits by a fixed share of less than a quarter, which depends on its group id.
  */
-@SuppressWarnings("InlineMeSuggester") // The annotation @InlineMe would be a further dependency.
 public final class SnapshotPolicy {
   /**
    * The defaults: a snapshot after about 100,000 entries or 256 MiB, or later if the state is
@@ -56,33 +55,6 @@ public final class SnapshotPolicy {
       throw new IllegalArgumentException(
           "chunkBytes is " + values.chunkBytes + ", must be 1 to 8 MiB");
     }
-  }
-
-  /**
-   * Creates a policy with these settings. If {@code designated} is null, each server takes its own
-   * snapshots.
-   *
-   * @deprecated Use {@link #builder}, which has a method for each argument.
-   */
-  @Deprecated
-  public SnapshotPolicy(
-      long everyEntries,
-      long everyBytes,
-      Duration every,
-      long trailingEntries,
-      int keep,
-      int chunkBytes,
-      long maxBytesPerSecond,
-      @Nullable NodeId designated) {
-    this(builder()
-        .everyEntries(everyEntries)
-        .everyBytes(everyBytes)
-        .every(every)
-        .trailingEntries(trailingEntries)
-        .keep(keep)
-        .chunkBytes(chunkBytes)
-        .maxBytesPerSecond(maxBytesPerSecond)
-        .designated(listOf(designated)));
   }
 
   /** Returns a builder with the default settings. */
@@ -159,61 +131,6 @@ public final class SnapshotPolicy {
     return (values.everyBytes == 0 ? DEFAULT.everyBytes() : values.everyBytes) / 10;
   }
 
-  /**
-   * Returns this policy with a snapshot after this number of entries.
-   *
-   * @deprecated Use {@link #toBuilder} and {@link Builder#everyEntries}.
-   */
-  @Deprecated
-  public SnapshotPolicy withEveryEntries(long entries) {
-    return toBuilder().everyEntries(entries).build();
-  }
-
-  /**
-   * Returns this policy with a snapshot after this time.
-   *
-   * @deprecated Use {@link #toBuilder} and {@link Builder#every}.
-   */
-  @Deprecated
-  public SnapshotPolicy withEvery(Duration time) {
-    return toBuilder().every(time).build();
-  }
-
-  /**
-   * Returns this policy with this number of entries that stay in the log before a snapshot.
-   *
-   * @deprecated Use {@link #toBuilder} and {@link Builder#trailingEntries}.
-   */
-  @Deprecated
-  public SnapshotPolicy withTrailingEntries(long entries) {
-    return toBuilder().trailingEntries(entries).build();
-  }
-
-  /**
-   * Returns this policy with another size of the chunks and another limit for the transfer.
-   *
-   * @deprecated Use {@link #toBuilder}, {@link Builder#chunkBytes} and
-   *     {@link Builder#maxBytesPerSecond}.
-   */
-  @Deprecated
-  public SnapshotPolicy withTransfer(int chunkBytes, long maxBytesPerSecond) {
-    return toBuilder()
-        .chunkBytes(chunkBytes)
-        .maxBytesPerSecond(maxBytesPerSecond)
-        .build();
-  }
-
-  /**
-   * Returns this policy with one server that takes the snapshots for all, or with none if the
-   * argument is null.
-   *
-   * @deprecated Use {@link #toBuilder} and {@link Builder#designated}.
-   */
-  @Deprecated
-  public SnapshotPolicy withDesignated(@Nullable NodeId server) {
-    return toBuilder().designated(listOf(server)).build();
-  }
-
   /** Returns all settings, in a form that may change. */
   @Override
   public String toString() {
@@ -228,10 +145,6 @@ public final class SnapshotPolicy {
         + ", designated=" + values.designated
         + ", joinBySnapshot=" + joinBySnapshot().orElse(true)
         + "]";
-  }
-
-  private static List<NodeId> listOf(@Nullable NodeId server) {
-    return server == null ? List.of() : List.of(server);
   }
 
   /** A builder for a {@link SnapshotPolicy}. Each method explains one setting. */

@@ -15,7 +15,7 @@ class HelpingCallsTest {
     assertThat(HelpingCalls.inModuleOf(RaftNode.class))
         .containsOnlyKeys(
             "io.quorate.concurrent.Waits",
-            "io.quorate.spi.RequestFuture",
+            "io.quorate.concurrent.RequestFuture",
             "io.quorate.log.files.ChannelFile");
   }
 

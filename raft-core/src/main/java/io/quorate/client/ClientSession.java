@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.client;
 
-import io.quorate.FailureReason;
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.session.OutstandingCommands;
 import io.quorate.session.SessionCommand;
 import io.quorate.session.SessionId;
 import io.quorate.session.SessionLimits;
+import io.quorate.text.FailureReason;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.List;

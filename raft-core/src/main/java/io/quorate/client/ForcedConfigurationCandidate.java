@@ -5,7 +5,7 @@ import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryId;
 import io.quorate.model.Fork;
-import io.quorate.model.ForkPoint;
+import io.quorate.model.internal.ForkPoint;
 import io.quorate.wire.WireReader;
 import io.quorate.wire.WireWriter;
 

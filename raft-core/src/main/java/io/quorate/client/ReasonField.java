@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.client;
 
-import io.quorate.FailureReason;
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.model.Bytes;
+import io.quorate.text.FailureReason;
 import io.quorate.wire.ClientFieldNumbers;
 import io.quorate.wire.Fields;
 import java.nio.ByteBuffer;

@@ -12,7 +12,7 @@ import io.quorate.core.progress.Progress;
 import io.quorate.core.quorum.Quorum;
 import io.quorate.message.ReadIndex;
 import io.quorate.message.ReadIndexResponse;
-import io.quorate.message.ReadQuestion;
+import io.quorate.message.extension.ReadQuestion;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.Member;
 import io.quorate.model.NodeId;

@@ -7,25 +7,25 @@ import io.quorate.core.log.ProtocolViolation;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.AppendEntriesResponse.Refused;
-import io.quorate.message.BacklogMessage;
 import io.quorate.message.CopiedEntries;
 import io.quorate.message.CopyEntries;
 import io.quorate.message.ExtensionMessage;
 import io.quorate.message.InstallSnapshot;
 import io.quorate.message.InstallSnapshotResponse;
 import io.quorate.message.Message;
-import io.quorate.message.PatienceMessage;
 import io.quorate.message.PreVote;
 import io.quorate.message.PreVoteResponse;
 import io.quorate.message.ReadIndex;
 import io.quorate.message.ReadIndexResponse;
-import io.quorate.message.ReadQuestion;
 import io.quorate.message.RequestVote;
 import io.quorate.message.RequestVoteResponse;
 import io.quorate.message.SeedReport;
-import io.quorate.message.StateCheck;
 import io.quorate.message.TimeoutNow;
-import io.quorate.message.WaitMessage;
+import io.quorate.message.extension.BacklogMessage;
+import io.quorate.message.extension.PatienceMessage;
+import io.quorate.message.extension.ReadQuestion;
+import io.quorate.message.extension.StateCheck;
+import io.quorate.message.extension.WaitMessage;
 
 /**
  * Decides by a message's term and type which part of the core handles it (paper, figure 2: "Rules

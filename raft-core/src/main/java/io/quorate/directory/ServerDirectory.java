@@ -3,10 +3,10 @@ package io.quorate.directory;
 
 import io.quorate.log.SegmentLog;
 import io.quorate.model.NodeId;
-import io.quorate.spi.DirectorySearch;
-import io.quorate.spi.DirectorySearch.Found;
-import io.quorate.spi.DiskLayout;
 import io.quorate.spi.LogStorage;
+import io.quorate.spi.disk.DirectorySearch;
+import io.quorate.spi.disk.DirectorySearch.Found;
+import io.quorate.spi.disk.DiskLayout;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,7 +6,7 @@ import io.quorate.model.ClusterView;
 import io.quorate.model.Finding;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
-import io.quorate.model.TwoClusters;
+import io.quorate.model.internal.TwoClusters;
 import io.quorate.spi.Transport;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.message;
 
+import io.quorate.message.extension.ReadQuestion;
 import io.quorate.model.Bytes;
 import io.quorate.model.LogId;
 import io.quorate.model.NodeId;

@@ -3,6 +3,7 @@ package io.quorate.model;
 
 import static java.util.Objects.requireNonNull;
 
+import io.quorate.model.internal.DiskOrigin;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.Map;

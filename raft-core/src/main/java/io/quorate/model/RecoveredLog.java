@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.model;
 
+import io.quorate.model.internal.CommandOutcome;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -2,7 +2,7 @@
 package io.quorate.repair;
 
 import io.quorate.backup.Backup;
-import io.quorate.backup.BackupWriter;
+import io.quorate.backup.output.BackupWriter;
 import io.quorate.log.StoppedLog;
 import io.quorate.model.EntryId;
 import io.quorate.model.GroupId;

@@ -3,10 +3,10 @@ package io.quorate.repair;
 
 import io.quorate.core.api.ForceRequest;
 import io.quorate.model.Fork;
-import io.quorate.model.ForkPoint;
 import io.quorate.model.GroupId;
 import io.quorate.model.HardState;
 import io.quorate.model.RecoveredLog;
+import io.quorate.model.internal.ForkPoint;
 import io.quorate.runtime.feature.Extensions;
 import io.quorate.spi.LogOutline;
 import io.quorate.spi.LogStorage;

@@ -3,7 +3,7 @@ package io.quorate.runtime;
 
 import io.quorate.client.GroupIdentity;
 import io.quorate.core.api.Effect;
-import io.quorate.message.StateCheck.Blame;
+import io.quorate.message.extension.StateCheck.Blame;
 import io.quorate.model.LogEntry;
 import io.quorate.model.NodeId;
 import io.quorate.model.SnapshotMetadata;
@@ -21,7 +21,7 @@ import io.quorate.runtime.snapshot.SnapshotTransfers;
 import io.quorate.runtime.storage.EntryLoader;
 import io.quorate.runtime.storage.SharedLog.Urgency;
 import io.quorate.runtime.worker.Workers;
-import io.quorate.spi.LogLimit;
+import io.quorate.text.LogLimit;
 import io.quorate.text.SafeLogger;
 import java.util.ArrayDeque;
 import java.util.List;

@@ -3,11 +3,11 @@ package io.quorate.snapshot;
 
 import io.quorate.model.GroupId;
 import io.quorate.model.UnknownFormatException;
-import io.quorate.spi.DirectorySearch;
-import io.quorate.spi.DirectorySearch.Found;
-import io.quorate.spi.DiskLayout;
 import io.quorate.spi.StorageDirectory;
 import io.quorate.spi.StoredSnapshot;
+import io.quorate.spi.disk.DirectorySearch;
+import io.quorate.spi.disk.DirectorySearch.Found;
+import io.quorate.spi.disk.DiskLayout;
 import io.quorate.text.FileErrors;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;

@@ -3,8 +3,8 @@ package io.quorate.snapshot;
 
 import io.quorate.model.GroupId;
 import io.quorate.model.SnapshotMetadata;
-import io.quorate.spi.SnapshotFormat;
 import io.quorate.spi.StoredSnapshot;
+import io.quorate.spi.disk.SnapshotFormat;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;

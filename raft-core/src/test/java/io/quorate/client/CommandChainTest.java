@@ -3,13 +3,13 @@ package io.quorate.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.FailureReason;
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.session.KeyedCommand;
 import io.quorate.session.SessionId;
 import io.quorate.session.SessionLimits;
+import io.quorate.text.FailureReason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

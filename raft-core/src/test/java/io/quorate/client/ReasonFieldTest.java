@@ -3,8 +3,8 @@ package io.quorate.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.FailureReason;
 import io.quorate.client.ClientResponse.Outcome;
+import io.quorate.text.FailureReason;
 import io.quorate.text.LegacyPhrases;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;

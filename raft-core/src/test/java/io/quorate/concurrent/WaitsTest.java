@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.fixtures.Await;
 import io.quorate.fixtures.Jvm;
 import io.quorate.runtime.worker.ThreadWorkers;
-import io.quorate.spi.RequestFuture;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;

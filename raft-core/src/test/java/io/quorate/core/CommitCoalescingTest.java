@@ -17,7 +17,7 @@ import io.quorate.core.api.TransferRequest;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.CopyEntries;
 import io.quorate.message.Message;
-import io.quorate.message.PatienceMessage;
+import io.quorate.message.extension.PatienceMessage;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryId;
 import io.quorate.model.LogId;

@@ -10,11 +10,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.api.InitialState;
 import io.quorate.model.ClusterNumber;
-import io.quorate.model.CommandOutcome;
 import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;
 import io.quorate.model.RecoveredLog;
+import io.quorate.model.internal.CommandOutcome;
 import org.junit.jupiter.api.Test;
 
 /** When a driver may put off its work, because the leader will soon send a commit index. */

@@ -21,7 +21,7 @@ import io.quorate.message.FollowerReport;
 import io.quorate.message.Message;
 import io.quorate.message.ReadIndex;
 import io.quorate.message.ReadIndexResponse;
-import io.quorate.message.ReadQuestion;
+import io.quorate.message.extension.ReadQuestion;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;

@@ -71,6 +71,7 @@ final class SourceRules {
     OURS.put(
         "",
         List.of(
+            "concurrent",
             "directory",
             "http",
             "repair",

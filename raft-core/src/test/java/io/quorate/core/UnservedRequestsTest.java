@@ -19,7 +19,7 @@ import io.quorate.message.ExtensionMessage;
 import io.quorate.message.PreVoteResponse;
 import io.quorate.message.ReadIndex;
 import io.quorate.message.ReadIndexResponse;
-import io.quorate.message.ReadQuestion;
+import io.quorate.message.extension.ReadQuestion;
 import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;

@@ -4,7 +4,7 @@ package io.quorate.core.api;
 import io.quorate.message.ExtensionMessage;
 import io.quorate.message.InstallSnapshot;
 import io.quorate.message.Message;
-import io.quorate.message.StateCheck;
+import io.quorate.message.extension.StateCheck;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;
 import io.quorate.model.EntryId;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core.log;
 
-import io.quorate.model.CommandOutcome;
 import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;
+import io.quorate.model.internal.CommandOutcome;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core.progress;
 
-import io.quorate.message.StateCheck.Report;
-import io.quorate.message.StateCheck.Ruling;
-import io.quorate.message.StateCheck.Verdict;
+import io.quorate.message.extension.StateCheck.Report;
+import io.quorate.message.extension.StateCheck.Ruling;
+import io.quorate.message.extension.StateCheck.Verdict;
 import io.quorate.model.StateDifference;
 import io.quorate.model.StateDigest;
 import java.util.TreeMap;

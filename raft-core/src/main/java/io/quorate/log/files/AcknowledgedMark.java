@@ -2,8 +2,8 @@
 package io.quorate.log.files;
 
 import io.quorate.model.UnknownFormatException;
-import io.quorate.spi.DirectorySearch;
 import io.quorate.spi.StorageDirectory;
+import io.quorate.spi.disk.DirectorySearch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.log.files;
 
-import io.quorate.spi.DirectorySearch;
-import io.quorate.spi.DiskLayout;
 import io.quorate.spi.StorageDirectory;
+import io.quorate.spi.disk.DirectorySearch;
+import io.quorate.spi.disk.DiskLayout;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;

@@ -5,11 +5,11 @@ import static java.util.Objects.requireNonNull;
 
 import io.quorate.OverloadedException;
 import io.quorate.ReadConsistency;
+import io.quorate.concurrent.RequestFuture;
 import io.quorate.runtime.backpressure.ByteBudget;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.read.PendingWatch;
 import io.quorate.runtime.read.Watches;
-import io.quorate.spi.RequestFuture;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

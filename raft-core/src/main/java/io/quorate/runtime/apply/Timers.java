@@ -4,7 +4,7 @@ package io.quorate.runtime.apply;
 import io.quorate.DurableStateMachine;
 import io.quorate.StateMachine;
 import io.quorate.TimedStateMachine;
-import io.quorate.spi.LogLimit;
+import io.quorate.text.LogLimit;
 import io.quorate.text.SafeLogger;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;

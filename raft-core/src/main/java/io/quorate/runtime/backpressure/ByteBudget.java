@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.backpressure;
 
-import io.quorate.FailureReason;
 import io.quorate.OverloadedException;
 import io.quorate.RaftException;
+import io.quorate.text.FailureReason;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 

@@ -3,15 +3,15 @@ package io.quorate.runtime.digest;
 
 import io.quorate.core.api.InitialState;
 import io.quorate.model.Bytes;
-import io.quorate.model.CommandOutcome;
 import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;
 import io.quorate.model.GroupId;
 import io.quorate.model.LogEntry;
 import io.quorate.model.SnapshotMetadata;
-import io.quorate.spi.LogLimit;
+import io.quorate.model.internal.CommandOutcome;
 import io.quorate.spi.SnapshotStore;
 import io.quorate.text.Failures;
+import io.quorate.text.LogLimit;
 import io.quorate.text.SafeLogger;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -9,7 +9,7 @@ import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.worker.Workers;
-import io.quorate.spi.LogLimit;
+import io.quorate.text.LogLimit;
 import io.quorate.text.SafeLogger;
 import io.quorate.wire.ExtensionKinds;
 import java.time.Duration;

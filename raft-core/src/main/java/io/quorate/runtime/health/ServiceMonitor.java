@@ -9,7 +9,7 @@ import io.quorate.core.api.WaitFacts;
 import io.quorate.core.api.WaitLimits;
 import io.quorate.core.quorum.Quorum;
 import io.quorate.message.ExtensionMessage;
-import io.quorate.message.WaitMessage;
+import io.quorate.message.extension.WaitMessage;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import io.quorate.runtime.context.NodeContext;

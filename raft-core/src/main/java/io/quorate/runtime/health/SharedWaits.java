@@ -4,7 +4,7 @@ package io.quorate.runtime.health;
 import static io.quorate.core.api.WaitLimits.NEVER;
 
 import io.quorate.message.ExtensionMessage;
-import io.quorate.message.WaitMessage;
+import io.quorate.message.extension.WaitMessage;
 import io.quorate.model.NodeId;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.quorate.Applied;
 import io.quorate.CommandFailedException;
-import io.quorate.FailureReason;
 import io.quorate.LeadershipEndedException;
 import io.quorate.NodeStoppedException;
 import io.quorate.NotLeaderException;
@@ -23,6 +22,7 @@ import io.quorate.session.KeyedCommand;
 import io.quorate.session.SessionCommand;
 import io.quorate.session.SessionDecision.KeyRefused;
 import io.quorate.session.SessionId;
+import io.quorate.text.FailureReason;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 

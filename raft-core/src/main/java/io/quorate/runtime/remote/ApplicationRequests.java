@@ -9,7 +9,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.quorate.Applied;
 import io.quorate.Changes;
-import io.quorate.FailureReason;
 import io.quorate.OutcomeUnknownException;
 import io.quorate.OverloadedException;
 import io.quorate.client.ChangesFormat;
@@ -32,6 +31,7 @@ import io.quorate.runtime.worker.Workers;
 import io.quorate.session.KeyedCommand;
 import io.quorate.session.SessionCommand;
 import io.quorate.session.SessionOpening;
+import io.quorate.text.FailureReason;
 import io.quorate.text.Failures;
 import io.quorate.text.SafeLogger;
 import java.time.Duration;

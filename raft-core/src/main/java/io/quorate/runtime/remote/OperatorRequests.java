@@ -6,7 +6,6 @@ import static io.quorate.runtime.remote.Responses.refuse;
 import static io.quorate.runtime.remote.Responses.responseTo;
 import static io.quorate.runtime.remote.Responses.useAnotherServer;
 
-import io.quorate.FailureReason;
 import io.quorate.RaftNode;
 import io.quorate.ReadConsistency;
 import io.quorate.client.ClientRequest;
@@ -34,6 +33,7 @@ import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.spi.ClientRole;
+import io.quorate.text.FailureReason;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;

@@ -3,7 +3,6 @@ package io.quorate.runtime.remote;
 
 import io.quorate.CommandFailedException;
 import io.quorate.CompactedException;
-import io.quorate.FailureReason;
 import io.quorate.MembershipChangeException;
 import io.quorate.OutcomeUnknownException;
 import io.quorate.OverloadedException;
@@ -17,6 +16,7 @@ import io.quorate.client.ReasonField;
 import io.quorate.model.Bytes;
 import io.quorate.runtime.proposal.OutOfOrderException;
 import io.quorate.runtime.proposal.SessionEndedException;
+import io.quorate.text.FailureReason;
 import io.quorate.text.Failures;
 import io.quorate.text.LegacyPhrases;
 import java.time.Duration;

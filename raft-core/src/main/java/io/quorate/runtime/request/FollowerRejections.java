@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.request;
 
-import io.quorate.FailureReason;
 import io.quorate.OverloadedException;
 import io.quorate.RaftException;
 import io.quorate.core.RaftCore;
@@ -10,6 +9,7 @@ import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.HealthFacts;
 import io.quorate.core.api.Refusal;
 import io.quorate.model.NodeId;
+import io.quorate.text.FailureReason;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.rules;
-import io.quorate.concurrent.Waits;
 
 import static java.util.Objects.requireNonNullElse;
 
 import io.quorate.Indexed;
+import io.quorate.concurrent.Waits;
 import io.quorate.core.RaftCore;
 import io.quorate.core.api.DigestVerdicts;
-import io.quorate.message.StateCheck.Blame;
+import io.quorate.message.extension.StateCheck.Blame;
 import io.quorate.model.Bytes;
 import io.quorate.runtime.apply.ApplyParts;
 import io.quorate.text.Failures;

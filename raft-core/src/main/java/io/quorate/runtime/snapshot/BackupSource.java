@@ -4,7 +4,7 @@ package io.quorate.runtime.snapshot;
 import io.quorate.NodeStoppedException;
 import io.quorate.SnapshotFailedException;
 import io.quorate.backup.Backup;
-import io.quorate.backup.BackupWriter;
+import io.quorate.backup.output.BackupWriter;
 import io.quorate.client.ClientRequest.ReadBackup;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryId;

@@ -6,7 +6,7 @@ import static java.util.Objects.requireNonNull;
 import io.quorate.DurableStateMachine;
 import io.quorate.StateMachine;
 import io.quorate.backup.Backup;
-import io.quorate.backup.BackupWriter;
+import io.quorate.backup.output.BackupWriter;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;
 import io.quorate.model.GroupId;

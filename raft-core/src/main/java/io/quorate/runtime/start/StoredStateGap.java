@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.start;
 
-import io.quorate.model.CommandOutcome;
 import io.quorate.model.EntryKind;
 import io.quorate.model.GroupId;
 import io.quorate.model.LogEntry;
 import io.quorate.model.RecoveredLog;
 import io.quorate.model.SnapshotMetadata;
+import io.quorate.model.internal.CommandOutcome;
 import io.quorate.session.SessionTable;
 import io.quorate.spi.LogStorage;
 import java.io.IOException;

@@ -3,8 +3,8 @@ package io.quorate.runtime.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.message.WaitMessage;
-import io.quorate.message.WaitMessage.Signal;
+import io.quorate.message.extension.WaitMessage;
+import io.quorate.message.extension.WaitMessage.Signal;
 import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
 import java.util.stream.Stream;

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.CommandFailedException;
-import io.quorate.FailureReason;
 import io.quorate.RaftException;
 import io.quorate.client.HeldLock;
 import io.quorate.structures.state.Command;
+import io.quorate.text.FailureReason;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,8 +5,8 @@ import static io.quorate.structures.VirtualProcess.LEASE;
 import static io.quorate.structures.VirtualProcess.LOCK;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.concurrent.RequestFuture;
 import io.quorate.fixtures.Jvm;
-import io.quorate.spi.RequestFuture;
 import io.quorate.structures.lease.LeaseExpirer;
 import io.quorate.structures.state.ClaimId;
 import java.time.Duration;

@@ -7,7 +7,7 @@ import static io.quorate.structures.lease.Shutdown.GRACE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.spi.RequestFuture;
+import io.quorate.concurrent.RequestFuture;
 import io.quorate.structures.lease.Acquisition;
 import io.quorate.structures.lease.ClaimRemover;
 import io.quorate.structures.state.ClaimId;

@@ -5,7 +5,7 @@ import io.quorate.Applied;
 import io.quorate.Entry;
 import io.quorate.OutcomeUnknownException;
 import io.quorate.OverloadedException;
-import io.quorate.spi.RequestFuture;
+import io.quorate.concurrent.RequestFuture;
 import io.quorate.structures.lease.LeaseExpirer;
 import io.quorate.structures.request.Group;
 import io.quorate.structures.request.NodeGroup;

@@ -63,7 +63,9 @@ class LayoutTest {
     assertThat(containing("(class|enum|interface|record) Verdict\\b"))
         .map(name -> name.replaceFirst(".*/io/quorate/", ""))
         .containsExactlyInAnyOrder(
-            "message/StateCheck.java", "model/ClusterView.java", "testing/history/Verdict.java");
+            "message/extension/StateCheck.java",
+            "model/ClusterView.java",
+            "testing/history/Verdict.java");
   }
 
   private static List<String> containing(String regex) {

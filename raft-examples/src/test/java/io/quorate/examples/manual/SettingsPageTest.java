@@ -76,7 +76,6 @@ class SettingsPageTest {
     Map<String, String> rows = rowsOf(section);
     List<String> settings = Stream.of(builder.getClass().getMethods())
         .filter(method -> method.getReturnType() == builder.getClass())
-        .filter(method -> !method.isAnnotationPresent(Deprecated.class))
         .map(Method::getName)
         .filter(name -> !name.equals("keepIdentity")) // Reflection cannot see its @Internal.
         .distinct()

@@ -14,6 +14,7 @@ import io.quorate.structures.Structures;
 import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.RaftClient;
 import io.quorate.transport.netty.Tls;
+import io.quorate.transport.netty.tool.ToolClient;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -58,7 +59,7 @@ class StarvedServerTest {
         long fence = server.leasedLock("job").acquire().getFence();
         ThreadLimit.reach();
 
-        assertThat(operator.releaseLock("job", fence).join()).isTrue();
+        assertThat(ToolClient.of(operator).releaseLock("job", fence).join()).isTrue();
       }
     }
   }

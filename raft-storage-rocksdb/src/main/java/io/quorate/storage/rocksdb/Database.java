@@ -48,7 +48,7 @@ final class Database implements AutoCloseable {
   private static final int SCAN_READAHEAD_BYTES = 2 << 20;
 
   /** Memory for blocks that are read more than once. Only followers that lag behind need them. */
-  static final int BLOCK_CACHE_BYTES = 16 << 20;
+  private static final int BLOCK_CACHE_BYTES = 16 << 20;
 
   private final Path directory;
   private final NativeObjects natives;

@@ -22,17 +22,6 @@ public record RocksDbOptions(boolean fsync, long memtableBytes, long maxWalBytes
     }
   }
 
-  /**
-   * Creates options. The last argument has no effect, because the block cache always has 16 MiB.
-   *
-   * @deprecated Leave out the last argument.
-   */
-  @Deprecated
-  public RocksDbOptions(boolean fsync, long memtableBytes, long maxWalBytes, long blockCacheBytes) {
-    this(fsync, memtableBytes, maxWalBytes);
-    requireCacheSize(blockCacheBytes);
-  }
-
   /** Returns the default options. */
   public static RocksDbOptions defaults() {
     return DEFAULTS;
@@ -56,34 +45,5 @@ public record RocksDbOptions(boolean fsync, long memtableBytes, long maxWalBytes
   /** Returns the same options with another {@code maxWalBytes}. */
   public RocksDbOptions withMaxWalBytes(long bytes) {
     return new RocksDbOptions(fsync, memtableBytes, bytes);
-  }
-
-  /**
-   * Returns the same options, because the block cache always has 16 MiB.
-   *
-   * @deprecated Remove the call. {@link io.quorate.RaftConfig.Builder#cacheBytes} keeps entries in
-   *     memory for followers that lag behind.
-   */
-  @Deprecated
-  public RocksDbOptions withBlockCacheBytes(long bytes) {
-    requireCacheSize(bytes);
-    return this;
-  }
-
-  /**
-   * Returns the size of the block cache, which is always 16 MiB.
-   *
-   * @deprecated The size is not an option.
-   */
-  @Deprecated
-  public long blockCacheBytes() {
-    return Database.BLOCK_CACHE_BYTES;
-  }
-
-  private static void requireCacheSize(long bytes) {
-    if (bytes < 0) {
-      throw new IllegalArgumentException(
-          "blockCacheBytes is " + bytes + ", but must be at least 0");
-    }
   }
 }

@@ -4,8 +4,8 @@ package io.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.OfflineRepair;
 import io.quorate.cli.console.ProgressBar;
+import io.quorate.cli.directory.OfflineRepair;
 import io.quorate.cli.recovery.CheckedBackups;
 import io.quorate.fixtures.Steady;
 import io.quorate.model.GroupId;

@@ -3,9 +3,9 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.OfflineRepair;
 import io.quorate.StoppedServer;
 import io.quorate.cli.directory.DirectoryCommand;
+import io.quorate.cli.directory.OfflineRepair;
 import io.quorate.fixtures.Folders;
 import io.quorate.model.GroupId;
 import io.quorate.model.HardState;

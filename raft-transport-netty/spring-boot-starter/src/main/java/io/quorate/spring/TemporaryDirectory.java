@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.spring;
 
-import io.quorate.spi.DirectorySearch;
 import io.quorate.spi.StorageDirectory;
+import io.quorate.spi.disk.DirectorySearch;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

@@ -2,7 +2,6 @@
 package io.quorate.transport.netty;
 
 import io.quorate.model.NodeId;
-import io.quorate.transport.netty.codec.Frame;
 import io.quorate.transport.netty.settings.AddressChecks;
 import io.quorate.transport.netty.settings.NameResolver;
 import io.quorate.transport.netty.settings.NetworkSettings;
@@ -12,7 +11,6 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /** Builds a {@link NettyTransport}. Not safe for use by several threads. */
-@SuppressWarnings("InlineMeSuggester") // The annotation @InlineMe would be a further dependency.
 public final class NettyTransportBuilder {
   private final NodeId self;
   private final Map<NodeId, NodeAddress> peers = new TreeMap<>();
@@ -60,17 +58,6 @@ public final class NettyTransportBuilder {
    */
   public NettyTransportBuilder advertise(String address) {
     settings.advertisedAddress = AddressChecks.reachable(NodeAddress.of(address));
-    return this;
-  }
-
-  /**
-   * Sets the address at which other servers reach this one.
-   *
-   * @deprecated Use {@link #advertise(String)}.
-   */
-  @Deprecated
-  public NettyTransportBuilder advertise(NodeAddress address) {
-    settings.advertisedAddress = AddressChecks.reachable(address);
     return this;
   }
 
@@ -129,50 +116,6 @@ public final class NettyTransportBuilder {
     }
     settings.lowOutgoingBytes = low;
     settings.highOutgoingBytes = high;
-    return this;
-  }
-
-  /**
-   * Sets the number of bytes that may wait on each connection to a peer. The argument {@code max}
-   * has no effect, because messages without entries have their own limit.
-   *
-   * @deprecated Use {@link #outgoingBytes(int, int)}.
-   */
-  @Deprecated
-  public NettyTransportBuilder outgoingBytes(int low, int high, int max) {
-    if (max < high) {
-      throw new IllegalArgumentException("max (" + max + ") is less than high (" + high + ")");
-    }
-    return outgoingBytes(low, high);
-  }
-
-  /**
-   * Has no effect. The largest frame always has 64 MiB, because every server must receive what any
-   * other server may send.
-   *
-   * @deprecated Limit the size of messages with
-   *     {@link io.quorate.RaftConfig.Builder#maxCommandBytes} and
-   *     {@link io.quorate.RaftConfig.Builder#maxBatchBytes}.
-   */
-  @Deprecated
-  public NettyTransportBuilder maxFrameBytes(int bytes) {
-    if (bytes < Frame.MAX_HANDSHAKE_BYTES) {
-      throw new IllegalArgumentException(
-          "maxFrameBytes is " + bytes + ", but must be at least " + Frame.MAX_HANDSHAKE_BYTES);
-    }
-    return this;
-  }
-
-  /**
-   * Has no effect. A transport always has one network thread.
-   *
-   * @deprecated Remove the call.
-   */
-  @Deprecated
-  public NettyTransportBuilder eventLoopThreads(int threads) {
-    if (threads < 1 || threads > 2) {
-      throw new IllegalArgumentException("eventLoopThreads is " + threads + ", but must be 1 or 2");
-    }
     return this;
   }
 

@@ -29,6 +29,7 @@ import io.quorate.client.ExpectedMachine;
 import io.quorate.client.GroupIdentity;
 import io.quorate.client.RequestFlag;
 import io.quorate.client.UrgentCommands;
+import io.quorate.concurrent.RequestFuture;
 import io.quorate.message.AdminRequest.ChangeMembers;
 import io.quorate.message.AdminRequest.TransferLeadership;
 import io.quorate.model.Bytes;
@@ -39,7 +40,6 @@ import io.quorate.model.Internal;
 import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
 import io.quorate.session.KeyedCommand;
-import io.quorate.spi.RequestFuture;
 import io.quorate.text.UserInput;
 import io.quorate.transport.netty.client.AdminCall;
 import io.quorate.transport.netty.client.ChangesCall;
@@ -50,10 +50,6 @@ import io.quorate.transport.netty.client.RunningClient;
 import io.quorate.transport.netty.client.WatchCall;
 import io.quorate.transport.netty.connection.FrameHandler;
 import io.quorate.transport.netty.libraries.Libraries;
-import io.quorate.transport.netty.overview.ListedIdentities;
-import io.quorate.transport.netty.overview.LiveOverview;
-import io.quorate.transport.netty.overview.Overview;
-import io.quorate.transport.netty.overview.RelayRound;
 import io.quorate.transport.netty.recovery.BackupDownload;
 import io.quorate.transport.netty.recovery.ForceConfigurationCall;
 import io.quorate.transport.netty.route.TargetGroup;
@@ -130,7 +126,6 @@ public final class RaftClient<C, R> implements AutoCloseable {
   private final Duration timeout;
   private final RunningClient client;
 
-  /** The methods that forward to this object stay only because releases have published them. */
   private final ToolClient tool;
 
   private RaftClient(Codec<C> commands, Codec<R> results, Duration timeout, RunningClient client) {
@@ -138,7 +133,8 @@ public final class RaftClient<C, R> implements AutoCloseable {
     this.results = results;
     this.timeout = timeout;
     this.client = client;
-    this.tool = new ToolClient(client, timeout);
+    this.tool = new ToolClient(
+        client, timeout, other -> new RaftClient<>(commands, results, timeout, other));
   }
 
   /**
@@ -493,26 +489,6 @@ public final class RaftClient<C, R> implements AutoCloseable {
         UnavailableException::new);
   }
 
-  /**
-   * Returns a page of the holders in the structures, as {@code HeldLock} reads it.
-   *
-   * @hidden
-   */
-  @Internal
-  public CompletableFuture<Bytes> listLocks(boolean ofElections, String after) {
-    return tool.listLocks(ofElections, after);
-  }
-
-  /**
-   * Releases a handle of the structures, and returns whether there was one.
-   *
-   * @hidden
-   */
-  @Internal
-  public CompletableFuture<Boolean> releaseLock(String lock, long fence) {
-    return tool.releaseLock(lock, fence);
-  }
-
   private <T> CompletableFuture<T> administer(
       ClientRequest.Action action,
       Function<ClientResponse, T> result,
@@ -530,84 +506,6 @@ public final class RaftClient<C, R> implements AutoCloseable {
    */
   public CompletableFuture<List<ServerReport>> reports() {
     return client.reports(ClientCall.deadlineAfter(timeout));
-  }
-
-  /**
-   * Returns whether the first server that answers lists other groups than group 0.
-   *
-   * @hidden
-   */
-  @Internal
-  public CompletableFuture<Boolean> hasOtherGroups() {
-    return tool.hasOtherGroups();
-  }
-
-  /**
-   * Returns the reports of all servers about one group, or about all groups for null.
-   *
-   * @hidden
-   */
-  @Internal
-  @SuppressWarnings("exports")
-  public CompletableFuture<Overview> overview(@Nullable GroupId only) {
-    return tool.overview(only);
-  }
-
-  /**
-   * Returns a source of repeated overviews of one group, or of all groups for null.
-   *
-   * @hidden
-   */
-  @Internal
-  @SuppressWarnings("exports")
-  public LiveOverview liveOverview(@Nullable GroupId only) {
-    return tool.liveOverview(only);
-  }
-
-  /**
-   * Returns the identities that the overviews have shown so far.
-   *
-   * @hidden
-   */
-  @Internal
-  @SuppressWarnings("exports")
-  public ListedIdentities identities() {
-    return tool.identities();
-  }
-
-  /**
-   * Returns the identities after each given address has had the chance to name its own.
-   *
-   * @hidden
-   */
-  @Internal
-  @SuppressWarnings("exports")
-  public CompletableFuture<ListedIdentities> compareGivenServers() {
-    return tool.compareGivenServers();
-  }
-
-  /**
-   * Adds the reports of those silent members to an overview that its other servers can reach.
-   *
-   * @hidden
-   */
-  @Internal
-  @SuppressWarnings("exports")
-  public CompletableFuture<RelayRound.Result> relay(Overview direct, @Nullable GroupId only) {
-    return tool.relay(direct, only);
-  }
-
-  /**
-   * Returns a client for a group of an overview. It shares the connections of this client, and asks
-   * only the servers that have reported on the group.
-   *
-   * @hidden
-   */
-  @Internal
-  @SuppressWarnings("exports")
-  public RaftClient<C, R> forGroup(GroupId group, Overview overview) {
-    return new RaftClient<>(
-        commands, results, timeout, client.forGroup(group, overview.addressesOf(group)));
   }
 
   /**

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.structures.lease;
 
-import io.quorate.FailureReason;
 import io.quorate.RaftException;
 import io.quorate.structures.request.Failures;
 import io.quorate.structures.request.Group;
@@ -10,6 +9,7 @@ import io.quorate.structures.request.Throttle;
 import io.quorate.structures.state.Bounds;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.Result;
+import io.quorate.text.FailureReason;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -2,7 +2,7 @@
 package io.quorate.structures.lease;
 
 import io.quorate.concurrent.MemoryRetry;
-import io.quorate.spi.RequestFuture;
+import io.quorate.concurrent.RequestFuture;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

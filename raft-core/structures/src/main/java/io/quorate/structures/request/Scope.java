@@ -2,8 +2,8 @@
 package io.quorate.structures.request;
 
 import io.quorate.NodeStoppedException;
+import io.quorate.concurrent.RequestFuture;
 import io.quorate.concurrent.Waits;
-import io.quorate.spi.RequestFuture;
 import io.quorate.text.SafeLogger;
 import java.time.Duration;
 import java.util.LinkedHashSet;

@@ -2,9 +2,9 @@
 package io.quorate.testing.invariant;
 
 import io.quorate.model.ClusterConfiguration;
-import io.quorate.model.CommandOutcome;
 import io.quorate.model.EntryId;
 import io.quorate.model.NodeId;
+import io.quorate.model.internal.CommandOutcome;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

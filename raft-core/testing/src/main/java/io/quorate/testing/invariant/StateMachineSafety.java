@@ -2,11 +2,11 @@
 package io.quorate.testing.invariant;
 
 import io.quorate.model.ClusterConfiguration;
-import io.quorate.model.CommandOutcome;
 import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;
 import io.quorate.model.NodeId;
 import io.quorate.model.SnapshotMetadata;
+import io.quorate.model.internal.CommandOutcome;
 import java.util.TreeMap;
 
 /**

@@ -2,9 +2,9 @@
 package io.quorate.testing.invariant;
 
 import io.quorate.core.api.CoreStatus;
-import io.quorate.model.CommandOutcome;
 import io.quorate.model.EntryKind;
 import io.quorate.model.HardState;
+import io.quorate.model.internal.CommandOutcome;
 import io.quorate.spi.HardStateFormat;
 import java.util.HashSet;
 import java.util.Set;

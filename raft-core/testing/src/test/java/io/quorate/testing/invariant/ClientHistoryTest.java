@@ -4,8 +4,8 @@ package io.quorate.testing.invariant;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.model.CommandOutcome;
 import io.quorate.model.EntryId;
+import io.quorate.model.internal.CommandOutcome;
 import io.quorate.testing.history.Action;
 import io.quorate.testing.history.SequentialModel;
 import io.quorate.testing.invariant.ClientHistory.Checked;

@@ -3,10 +3,10 @@ package io.quorate.testing.modelcheck;
 
 import io.quorate.core.api.CoreOptions;
 import io.quorate.model.ClusterConfiguration;
-import io.quorate.model.DiskOrigin;
 import io.quorate.model.Member;
 import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
+import io.quorate.model.internal.DiskOrigin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;

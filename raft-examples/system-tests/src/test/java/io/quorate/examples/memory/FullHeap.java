@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.examples.memory;
 
-import io.quorate.spi.RequestFuture;
+import io.quorate.concurrent.RequestFuture;
 import io.quorate.transport.netty.threads.NetworkThread;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;

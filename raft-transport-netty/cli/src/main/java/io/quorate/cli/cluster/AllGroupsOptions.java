@@ -110,7 +110,7 @@ public final class AllGroupsOptions {
       throws InterruptedException {
     GroupRunner.Task task = group -> {
       ToolClient.of(client).identities().requireVerified(group);
-      try (RaftClient<Bytes, Bytes> ofGroup = client.forGroup(group, overview)) {
+      try (RaftClient<Bytes, Bytes> ofGroup = ToolClient.forGroup(client, group, overview)) {
         Waits.join(Objects.requireNonNull(requests.get(group)).send(ofGroup));
       }
     };

@@ -2,9 +2,8 @@
 package io.quorate.cli.directory;
 
 import io.quorate.StoppedServer;
-import io.quorate.log.LogDifference;
-import io.quorate.log.LogDifference.Run;
-import io.quorate.log.LogDifference.Side;
+import io.quorate.cli.directory.LogDifference.Run;
+import io.quorate.cli.directory.LogDifference.Side;
 import io.quorate.model.EntryId;
 import io.quorate.model.NodeId;
 import io.quorate.model.RecoveredLog;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.cli.directory;
 
-import io.quorate.OfflineRepair;
 import io.quorate.StoppedServer;
 import io.quorate.cli.console.UsageException;
 import java.io.IOException;

@@ -4,8 +4,8 @@ package io.quorate.cli.recovery;
 import io.quorate.ServerReport;
 import io.quorate.StoppedServer;
 import io.quorate.backup.Backup;
-import io.quorate.backup.BackupSet;
-import io.quorate.backup.BackupWriter;
+import io.quorate.backup.output.BackupSet;
+import io.quorate.backup.output.BackupWriter;
 import io.quorate.cli.cluster.AllGroupsOptions;
 import io.quorate.cli.cluster.ClusterCommand;
 import io.quorate.cli.cluster.GroupRunner;
@@ -147,7 +147,7 @@ public final class BackupCommand extends ClusterCommand {
     BackupSet set = BackupSet.begin(file(), cluster(), PartialBackupCheck.ONLINE, overview.known());
     writeAll(set, group -> whyMissing(overview, group), groupResults, group -> {
       ToolClient.of(client).identities().requireVerified(group);
-      try (RaftClient<Bytes, Bytes> ofGroup = client.forGroup(group, overview)) {
+      try (RaftClient<Bytes, Bytes> ofGroup = ToolClient.forGroup(client, group, overview)) {
         List<ServerReport> reports = Objects.requireNonNull(overview.groups().get(group));
         set.expect(group, true);
         var unused =

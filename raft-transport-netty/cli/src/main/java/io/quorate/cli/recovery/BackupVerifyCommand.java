@@ -2,7 +2,7 @@
 package io.quorate.cli.recovery;
 
 import io.quorate.backup.Backup;
-import io.quorate.backup.BackupSet;
+import io.quorate.backup.output.BackupSet;
 import io.quorate.cli.console.Output;
 import io.quorate.model.ClusterConfiguration;
 import java.io.IOException;

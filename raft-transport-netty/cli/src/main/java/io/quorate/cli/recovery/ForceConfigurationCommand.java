@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.cli.recovery;
 
-import io.quorate.OfflineRepair;
 import io.quorate.Recovery;
 import io.quorate.ServerReport;
 import io.quorate.StoppedServer;
@@ -14,6 +13,7 @@ import io.quorate.cli.console.Output;
 import io.quorate.cli.console.ProgressBar;
 import io.quorate.cli.console.UsageException;
 import io.quorate.cli.directory.DirectoryCommand;
+import io.quorate.cli.directory.OfflineRepair;
 import io.quorate.cli.status.ClusterStatus;
 import io.quorate.cli.status.MissingGroupReasons;
 import io.quorate.cli.status.SplitBrain;
@@ -21,11 +21,11 @@ import io.quorate.concurrent.Waits;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;
-import io.quorate.model.ForkPoint;
 import io.quorate.model.GroupId;
 import io.quorate.model.HardState;
 import io.quorate.model.NodeId;
 import io.quorate.model.RecoveredLog;
+import io.quorate.model.internal.ForkPoint;
 import io.quorate.spi.LogOutline;
 import io.quorate.spi.LogStorage;
 import io.quorate.transport.netty.RaftClient;

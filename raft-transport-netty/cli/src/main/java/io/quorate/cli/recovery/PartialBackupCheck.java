@@ -3,7 +3,7 @@ package io.quorate.cli.recovery;
 
 import io.quorate.ServerReport;
 import io.quorate.backup.BackupReader;
-import io.quorate.backup.BackupSet;
+import io.quorate.backup.output.BackupSet;
 import io.quorate.cli.console.GroupFormat;
 import io.quorate.cli.status.ClusterStatus;
 import io.quorate.model.ClusterConfiguration;

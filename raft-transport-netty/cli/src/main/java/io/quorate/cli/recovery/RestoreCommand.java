@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.cli.recovery;
 
-import io.quorate.OfflineRepair;
 import io.quorate.Recovery;
 import io.quorate.backup.Backup;
-import io.quorate.backup.BackupSet;
+import io.quorate.backup.output.BackupSet;
 import io.quorate.cli.console.ArgumentConverters;
 import io.quorate.cli.console.GroupFormat;
 import io.quorate.cli.console.GroupResults;
 import io.quorate.cli.console.Output;
 import io.quorate.cli.console.ProgressBar;
 import io.quorate.cli.console.UsageException;
+import io.quorate.cli.directory.OfflineRepair;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.start.BackupRestore;

@@ -3,7 +3,7 @@ package io.quorate.cli.recovery;
 
 import io.quorate.ServerReport;
 import io.quorate.backup.Backup;
-import io.quorate.backup.BackupSet;
+import io.quorate.backup.output.BackupSet;
 import io.quorate.cli.cluster.ClusterCommand;
 import io.quorate.cli.cluster.OnlyGroup;
 import io.quorate.cli.console.JsonText;

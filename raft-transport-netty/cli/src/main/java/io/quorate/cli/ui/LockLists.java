@@ -3,13 +3,13 @@ package io.quorate.cli.ui;
 
 import static io.quorate.cli.ui.PageJson.object;
 
-import io.quorate.FailureReason;
 import io.quorate.cli.console.GroupFormat;
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.HeldLock;
 import io.quorate.client.ReasonField;
 import io.quorate.model.GroupId;
+import io.quorate.text.FailureReason;
 import io.quorate.text.Printable;
 import io.quorate.transport.netty.overview.Overview;
 import io.quorate.transport.netty.overview.OverviewRound;

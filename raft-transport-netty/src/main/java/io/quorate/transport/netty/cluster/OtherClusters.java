@@ -4,7 +4,7 @@ package io.quorate.transport.netty.cluster;
 import io.quorate.model.Finding;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
-import io.quorate.model.TwoClusters;
+import io.quorate.model.internal.TwoClusters;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -3,9 +3,9 @@ package io.quorate.transport.netty.codec;
 
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
-import io.quorate.model.CommandOutcome;
 import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;
+import io.quorate.model.internal.CommandOutcome;
 import java.nio.ByteBuffer;
 import java.util.List;
 

@@ -3,7 +3,7 @@ package io.quorate.transport.netty.connection;
 
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.quorate.spi.LogLimit;
+import io.quorate.text.LogLimit;
 import io.quorate.text.Printable;
 import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.codec.Frame;

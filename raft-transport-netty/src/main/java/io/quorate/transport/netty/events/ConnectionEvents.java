@@ -2,7 +2,7 @@
 package io.quorate.transport.netty.events;
 
 import io.quorate.model.NodeId;
-import io.quorate.spi.LogLimit;
+import io.quorate.text.LogLimit;
 import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.RefusalReason;

@@ -8,7 +8,7 @@ import io.quorate.model.ClusterView.Verdict;
 import io.quorate.model.GroupId;
 import io.quorate.model.Member;
 import io.quorate.model.NodeId;
-import io.quorate.spi.LogLimit;
+import io.quorate.text.LogLimit;
 import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.cluster.GroupView;
 import io.quorate.transport.netty.codec.FrameType;

@@ -3,7 +3,7 @@ package io.quorate.transport.netty.peer;
 
 import io.quorate.message.Message;
 import io.quorate.message.SnapshotChunk;
-import io.quorate.message.WaitMessage;
+import io.quorate.message.extension.WaitMessage;
 import io.quorate.model.GroupId;
 import io.quorate.transport.netty.NodeAddress;
 import java.util.List;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.properties;
 
-import io.quorate.spi.DirectorySearch;
-import io.quorate.spi.DiskLayout;
+import io.quorate.spi.disk.DirectorySearch;
+import io.quorate.spi.disk.DiskLayout;
 import io.quorate.text.SafeLogger;
 import io.quorate.text.UserPathParser;
 import java.nio.file.Files;

@@ -22,7 +22,7 @@ import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.spi.ClientRole;
-import io.quorate.spi.LogLimit;
+import io.quorate.text.LogLimit;
 import io.quorate.text.Printable;
 import io.quorate.text.SafeLogger;
 import java.util.List;

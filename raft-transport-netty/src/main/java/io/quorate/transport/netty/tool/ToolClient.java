@@ -23,19 +23,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The calls of a {@code RaftClient} that only the tool makes. Add further ones here, because a
- * public method of that class stays for ever.
- */
+/** The calls of a {@code RaftClient} that only the tool makes. */
 public final class ToolClient {
   private static volatile @Nullable Function<AutoCloseable, ToolClient> accessor;
 
   private final RunningClient client;
   private final Duration timeout;
+  private final Function<RunningClient, AutoCloseable> raftClients;
 
-  public ToolClient(RunningClient client, Duration timeout) {
+  public ToolClient(
+      RunningClient client, Duration timeout, Function<RunningClient, AutoCloseable> raftClients) {
     this.client = client;
     this.timeout = timeout;
+    this.raftClients = raftClients;
   }
 
   /** Takes the access to the private field of {@code RaftClient}, while that class initializes. */
@@ -46,6 +46,17 @@ public final class ToolClient {
   /** Returns the entrance to a {@code RaftClient}, on whose type no subpackage may depend. */
   public static ToolClient of(AutoCloseable raftClient) {
     return requireNonNull(accessor).apply(raftClient);
+  }
+
+  /**
+   * Returns a {@code RaftClient} for a group of an overview. It shares the connections of the given
+   * one, and asks only the servers that have reported on the group.
+   */
+  @SuppressWarnings("unchecked") // Both clients have the same codecs.
+  public static <T extends AutoCloseable> T forGroup(
+      T raftClient, GroupId group, Overview overview) {
+    ToolClient tool = of(raftClient);
+    return (T) tool.raftClients.apply(tool.client.forGroup(group, overview.addressesOf(group)));
   }
 
   /** Returns a page of the holders in the structures, as {@code HeldLock} reads it. */

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.SnapshotFailedException;
 import io.quorate.UnavailableException;
 import io.quorate.backup.Backup;
-import io.quorate.backup.BackupSet;
+import io.quorate.backup.output.BackupSet;
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;

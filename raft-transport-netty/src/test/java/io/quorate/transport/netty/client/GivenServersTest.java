@@ -18,6 +18,7 @@ import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.RaftClient;
 import io.quorate.transport.netty.fixtures.FreePorts;
 import io.quorate.transport.netty.fixtures.Untimed;
+import io.quorate.transport.netty.tool.ToolClient;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,7 +73,8 @@ class GivenServersTest {
         .keepIdentity()
         .build()) {
       // An address that needs more than a second is not compared.
-      Await.until(() -> tool.compareGivenServers().join().disagreement(new GroupId(2)) != null);
+      Await.until(() ->
+          ToolClient.of(tool).compareGivenServers().join().disagreement(new GroupId(2)) != null);
     }
   }
 

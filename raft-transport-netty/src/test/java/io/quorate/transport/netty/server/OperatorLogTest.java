@@ -12,7 +12,7 @@ import io.quorate.model.EntryId;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.spi.ClientRole;
-import io.quorate.spi.LogLimit;
+import io.quorate.text.LogLimit;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;

@@ -2,7 +2,7 @@
 package io.quorate.json.format.typed;
 
 import io.quorate.json.TypedService;
-import io.quorate.spi.LogLimit;
+import io.quorate.text.LogLimit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -3,7 +3,6 @@ package io.quorate.testing.simulation.client;
 
 import io.quorate.Applied;
 import io.quorate.Codec;
-import io.quorate.FailureReason;
 import io.quorate.OutcomeUnknownException;
 import io.quorate.RaftException;
 import io.quorate.ReadConsistency;
@@ -24,6 +23,7 @@ import io.quorate.session.KeyedCommand;
 import io.quorate.testing.simulation.machine.NumberedCommand;
 import io.quorate.testing.simulation.network.SimulatedNetwork;
 import io.quorate.testing.simulation.run.Run;
+import io.quorate.text.FailureReason;
 import io.quorate.wire.Fields;
 import java.time.Duration;
 import java.util.Optional;

@@ -3,10 +3,10 @@ package io.quorate.testing.simulation.network;
 
 import io.quorate.message.ExtensionMessage;
 import io.quorate.message.Message;
-import io.quorate.message.PatienceMessage;
 import io.quorate.message.SnapshotChunk;
 import io.quorate.message.SnapshotChunkResponse;
-import io.quorate.message.StateCheck;
+import io.quorate.message.extension.PatienceMessage;
+import io.quorate.message.extension.StateCheck;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterView;
 import io.quorate.model.GroupId;

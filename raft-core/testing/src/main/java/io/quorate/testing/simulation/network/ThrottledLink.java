@@ -3,7 +3,7 @@ package io.quorate.testing.simulation.network;
 
 import io.quorate.message.Message;
 import io.quorate.message.SnapshotChunk;
-import io.quorate.message.WaitMessage;
+import io.quorate.message.extension.WaitMessage;
 import io.quorate.testing.simulation.time.VirtualTime;
 import java.util.ArrayDeque;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
 import io.quorate.message.ExtensionMessage;
 import io.quorate.message.Message;
-import io.quorate.message.WaitMessage;
+import io.quorate.message.extension.WaitMessage;
 import io.quorate.model.GroupId;
 import io.quorate.model.RaftRole;
 import io.quorate.runtime.CoreObserver;

@@ -4,7 +4,7 @@ package io.quorate.testing.simulation.world;
 import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.Effect;
 import io.quorate.message.TimeoutNow;
-import io.quorate.message.WaitMessage;
+import io.quorate.message.extension.WaitMessage;
 import io.quorate.model.EntryKind;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;

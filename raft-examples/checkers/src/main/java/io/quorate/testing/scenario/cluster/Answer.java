@@ -16,7 +16,6 @@ import io.quorate.message.Propose;
 import io.quorate.message.ProposeResponse;
 import io.quorate.message.ReadIndex;
 import io.quorate.message.ReadIndexResponse;
-import io.quorate.message.ReadQuestion;
 import io.quorate.message.RequestVote;
 import io.quorate.message.RequestVoteResponse;
 import io.quorate.message.SeedReport;
@@ -24,6 +23,7 @@ import io.quorate.message.ServerHeartbeat;
 import io.quorate.message.SnapshotChunk;
 import io.quorate.message.SnapshotChunkResponse;
 import io.quorate.message.TimeoutNow;
+import io.quorate.message.extension.ReadQuestion;
 
 /** The meaning of a message as an answer to a request. */
 enum Answer {

@@ -7,7 +7,7 @@ import io.quorate.message.InstallSnapshot;
 import io.quorate.message.InstallSnapshotResponse;
 import io.quorate.message.Message;
 import io.quorate.message.ReadIndexResponse;
-import io.quorate.message.ReadQuestion;
+import io.quorate.message.extension.ReadQuestion;
 import io.quorate.testing.scenario.syntax.Range;
 import java.util.Objects;
 import java.util.Set;

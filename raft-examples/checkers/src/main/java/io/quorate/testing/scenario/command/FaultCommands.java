@@ -2,8 +2,8 @@
 package io.quorate.testing.scenario.command;
 
 import io.quorate.core.api.Input;
-import io.quorate.model.DiskOrigin;
 import io.quorate.model.NodeId;
+import io.quorate.model.internal.DiskOrigin;
 import io.quorate.testing.scenario.cluster.Driver;
 import io.quorate.testing.scenario.cluster.Node;
 import io.quorate.testing.scenario.cluster.WorkQueue;
