@@ -17,6 +17,8 @@ module quorate.cli {
   // Picocli creates the commands, and sets their options.
   opens io.quorate.cli to
       info.picocli;
+  opens io.quorate.cli.certificates to
+      info.picocli;
   opens io.quorate.cli.cluster to
       info.picocli;
   opens io.quorate.cli.console to

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.cli;
 
+import io.quorate.cli.certificates.CertificatesCommand;
 import io.quorate.cli.cluster.DecideCommand;
 import io.quorate.cli.cluster.FinishUpgradeCommand;
 import io.quorate.cli.cluster.LockCommand;
@@ -70,7 +71,8 @@ import picocli.CommandLine.ScopeType;
       DecideCommand.class,
       GenerateCompletion.class,
       MapCommand.class,
-      ServerCommand.class
+      ServerCommand.class,
+      CertificatesCommand.class
     })
 public final class Quorate {
   private Quorate() {}

@@ -61,6 +61,10 @@ public final class TlsOptions {
     Path ofClients = path("--tls-client-ca", clientAuthorities);
     Path passwords = path("--tls-password-file", passwordFile);
     if (own == null) {
+      if (identity != null) {
+        throw new UsageException(
+            "--tls or QUORATE_TLS is empty: give a path, or unset it to connect without TLS");
+      }
       if (trusted != null || ofClients != null || passwords != null) {
         throw new UsageException(
             "--tls-ca, --tls-client-ca and --tls-password-file need --tls or QUORATE_TLS");

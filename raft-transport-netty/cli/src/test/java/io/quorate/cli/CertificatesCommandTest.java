@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.Codec;
+import io.quorate.RaftNode;
+import io.quorate.fixtures.Await;
+import io.quorate.fixtures.Steady;
+import io.quorate.model.NodeId;
+import io.quorate.transport.netty.NettyTransport;
+import io.quorate.transport.netty.Tls;
+import io.quorate.transport.netty.loopback.LoopbackPorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.KeyStore;
+import java.util.Collections;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@Timeout(180)
+class CertificatesCommandTest {
+  private final String address = LoopbackPorts.reserveAddress();
+  private Path home;
+  private Path tls;
+  private Path authority;
+
+  @BeforeEach
+  void choosePaths(@TempDir Path directory) {
+    home = directory;
+    tls = home.resolve("tls");
+    authority = home.resolve("tls-authority.p12");
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      node_1                  | no DNS name
+      ../n1                   | no DNS name
+      n1,OU=x                 | no DNS name
+      n1 N1                   | share the folder
+      operator                | share the folder
+      n1 --days=0             | --days
+      --days=1                | name the ids
+      n1 --authority=DIR/key  | outside of
+      """)
+  void aMistakeWritesNothing(String words, String cause) {
+    assertRefused(certificates(words.replace("DIR", tls.toString()).split(" ", -1)), cause);
+    assertThat(home).isEmptyDirectory();
+  }
+
+  @Test
+  void aLaterCallNeverCreatesASecondAuthority() throws IOException {
+    Files.createDirectories(tls.resolve("n1"));
+    assertRefused(certificates("n2"), "--authority");
+    assertThat(authority).doesNotExist();
+    assertThat(tls.resolve("n2")).doesNotExist();
+  }
+
+  @Test
+  void anEmptyPathDoesNotTurnTlsOff() {
+    assertRefused(Run.of("status", "--cluster=a", "--server=" + address, "--tls="), "is empty");
+  }
+
+  @Test
+  @Tag("slow")
+  @DisabledOnOs(OS.WINDOWS)
+  void eachOwnerGetsItsRoleAndCanBeRenewedWhileTheServerRuns() throws Exception {
+    assertThat(certificates("n1").code()).isZero();
+    NodeId id = NodeId.of("n1");
+    try (var node = RaftNode.builder(new Lengths(1), Codec.utf8())
+        .transport(NettyTransport.builder("texts", id)
+            .listen(address)
+            .tls(Tls.mutual(tls.resolve("n1")))
+            .build())
+        .dataDirectory(home.resolve("data"))
+        .config(Steady.ALONE)
+        .seeds(Map.of(id, address))
+        .start()) {
+      Await.until(() -> node.health().ready());
+      node.propose("abc").join();
+      assertThat(snapshotAs("client").err()).contains("may not administer");
+      assertThat(snapshotAs("operator").code()).isZero();
+
+      String key = Files.readString(tls.resolve("operator/tls.key"));
+      assertRefused(certificates("operator"), "another role");
+      assertThat(certificates("--operator=operator").code()).isZero();
+      assertThat(tls.resolve("operator/tls.key")).content().isNotEqualTo(key);
+      assertThat(snapshotAs("operator").code()).isZero();
+    }
+    KeyStore keys = KeyStore.getInstance(authority.toFile(), "unprotected".toCharArray());
+    assertThat(Collections.list(keys.aliases())).containsExactly("ca");
+    for (Path secret : new Path[] {authority, tls.resolve("n1/tls.key")}) {
+      assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(secret)))
+          .isEqualTo("rw-------");
+    }
+
+    // The directory now belongs to another authority.
+    Files.writeString(tls.resolve("ca.crt"), Files.readString(tls.resolve("n1/tls.crt")));
+    assertRefused(certificates("n2"), "is not the authority");
+  }
+
+  private Run snapshotAs(String owner) {
+    return Run.of(
+        "snapshot",
+        "n1",
+        "--group=0",
+        "--timeout=60s",
+        "--cluster=texts",
+        "--server=" + address,
+        "--tls=" + tls.resolve(owner));
+  }
+
+  private Run certificates(String... words) {
+    return Run.of(Stream.concat(Stream.of("certificates", tls.toString()), Stream.of(words))
+        .toArray(String[]::new));
+  }
+
+  private static void assertRefused(Run run, String cause) {
+    assertThat(run.err()).contains(cause);
+    assertThat(run.code()).isEqualTo(2);
+  }
+}
