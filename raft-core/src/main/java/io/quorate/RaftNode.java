@@ -561,7 +561,7 @@ public interface RaftNode<C, R> extends AutoCloseable {
     private @Nullable Codec<R> results;
     private @Nullable KeySettings<R> keys;
     private boolean changes;
-    private boolean openAdministration;
+    private @Nullable Boolean openAdministration;
     private final GroupId group;
     private final @Nullable ServerRuntime server;
     private RaftConfig config;
@@ -641,8 +641,8 @@ public interface RaftNode<C, R> extends AutoCloseable {
     /**
      * Lets remote clients propose commands and run the {@linkplain #query queries} of this state
      * machine. By default they can only see the status, and operators with a certificate can
-     * administer the cluster. Without TLS, this method also lets everybody who reaches the port
-     * administer the cluster and read all data. Call this method on all servers.
+     * administer the cluster. On a trusted network without TLS, this method also
+     * {@linkplain #openAdministration opens the administration}. Call this method on all servers.
      *
      * <p>Every server keeps the result of a client's command, so that any server can answer a
      * retry. The client confirms the results that it has received with its later commands, and the
@@ -753,9 +753,10 @@ public interface RaftNode<C, R> extends AutoCloseable {
     }
 
     /**
-     * Sets whether clients without TLS may administer this node. Default: false. Everybody who
-     * reaches the port can then change the members and read all data in a backup, so use it only in
-     * a trusted network. Unlike {@link #clients}, it allows no commands and queries.
+     * Sets whether clients without TLS may administer this node. Everybody who reaches the port can
+     * then change the members and read all data in a backup. By default they may only if the node
+     * serves {@link #clients} on a {@linkplain Transport#isOnTrustedNetwork trusted network}. This
+     * method allows no commands and queries.
      *
      * @throws IllegalStateException on a node of a {@link RaftServer}, whose groups share
      *     {@link RaftServer.Builder#openAdministration}

@@ -270,7 +270,7 @@ public final class RaftServer implements AutoCloseable {
     private @Nullable StartMode startMode;
     private long memoryBytes = Runtime.getRuntime().maxMemory() / 3;
     private long maxSnapshotBytesPerSecond;
-    private boolean openAdministration;
+    private @Nullable Boolean openAdministration;
     private Duration snapshotPoolGrowsAfter = SNAPSHOT_POOL_GROWS_AFTER;
 
     private Builder() {}
@@ -365,10 +365,11 @@ public final class RaftServer implements AutoCloseable {
     }
 
     /**
-     * Sets whether clients without TLS may administer all groups of this server. Default: false.
-     * Everybody who reaches the port can then change the members, raise the version, force a
-     * configuration, decide an undecided command, and read all data in a backup, so use it only in
-     * a trusted network. Unlike {@link RaftNode.Builder#clients}, it allows no commands and
+     * Sets whether clients without TLS may administer all groups of this server. Everybody who
+     * reaches the port can then change the members, raise the version, force a configuration,
+     * decide an undecided command, and read all data in a backup. By default they may only in the
+     * groups that serve {@linkplain RaftNode.Builder#clients clients} on a
+     * {@linkplain Transport#isOnTrustedNetwork trusted network}. This method allows no commands and
      * queries. A client with a certificate keeps the role that its certificate gives it.
      */
     public Builder openAdministration(boolean isOpen) {
@@ -397,9 +398,7 @@ public final class RaftServer implements AutoCloseable {
       ServerRuntime runtime =
           ServerRuntime.start(opened, workers, config, startMode, new SecureRandom(), memoryBytes);
       runtime.limitSnapshotTraffic(maxSnapshotBytesPerSecond);
-      if (openAdministration) {
-        runtime.openAdministration();
-      }
+      runtime.openAdministration(openAdministration);
       return new RaftServer(runtime);
     }
 

@@ -51,6 +51,7 @@ final class ResourcesBuilder {
     Release.logOnce();
     boolean isOwnStore = snapshots == null;
     try {
+      chosen.checkSettings();
       if (dataDirectory != null) {
         openData(dataDirectory, chosen.self());
       }

@@ -28,6 +28,7 @@ import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /** Starts nodes: reads their logs, restores their state machines, and starts their workers. */
 public final class NodeStarter {
@@ -60,13 +61,11 @@ public final class NodeStarter {
    * @throws IOException if the storage cannot be read or the transport cannot listen
    */
   public static <C, R> RaftNode<C, R> start(
-      ServerResources resources, NodeSettings<C, R> settings, boolean openAdministration)
+      ServerResources resources, NodeSettings<C, R> settings, @Nullable Boolean openAdministration)
       throws IOException {
     ServerRuntime server =
         ServerRuntime.forOneNode(resources, new ThreadWorkers("quorate-" + resources.self()));
-    if (openAdministration) {
-      server.openAdministration();
-    }
+    server.openAdministration(openAdministration);
     return start(
         server, settings, coreOptions(settings.config()), new SecureRandom(), CoreObserver.NONE);
   }

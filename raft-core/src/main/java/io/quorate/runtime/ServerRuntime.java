@@ -56,6 +56,7 @@ public sealed class ServerRuntime permits SingleNodeServer {
   private final ServerNodes nodes = new ServerNodes();
   private final ServerParts parts;
   private final ClientRequestRouter clients;
+  private final boolean isOnTrustedNetwork;
   private final WaitingGroups waiting;
   private final GroupDataExchange groupData;
   private final RaftConfig config;
@@ -81,6 +82,7 @@ public sealed class ServerRuntime permits SingleNodeServer {
     this.waiting = new WaitingGroups(workers);
     this.groupData =
         new GroupDataExchange(parts.self(), waiting, parts.log, parts.pings, parts.sender, workers);
+    this.isOnTrustedNetwork = resources.transport().isOnTrustedNetwork();
     this.clients = new ClientRequestRouter(
         resources.self(),
         workers,
@@ -217,9 +219,10 @@ public sealed class ServerRuntime permits SingleNodeServer {
     return clients;
   }
 
-  /** Treats clients without a certificate as operators. */
-  public final void openAdministration() {
-    clients.openAdministration();
+  /** Sets whether clients without a certificate are operators. Null stands for the default. */
+  public final void openAdministration(@Nullable Boolean isOpen) {
+    clients.openAdministration(
+        isOpen != null ? node -> isOpen : node -> isOnTrustedNetwork && node.access() != null);
   }
 
   /** Returns the measurements of all nodes together. */

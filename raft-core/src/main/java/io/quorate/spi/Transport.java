@@ -159,6 +159,22 @@ public interface Transport extends AutoCloseable {
   }
 
   /**
+   * Checks whether the transport may start. The server calls this method before it opens its data
+   * directory.
+   *
+   * @throws IOException if it may not. The message says what to set.
+   */
+  default void checkSettings() throws IOException {}
+
+  /**
+   * Returns whether the application has said that it trusts everybody who reaches this transport,
+   * which has no certificates. A group that serves clients then lets them administer it too.
+   */
+  default boolean isOnTrustedNetwork() {
+    return false;
+  }
+
+  /**
    * Starts to receive messages and to connect. Called once.
    *
    * @throws IOException if the transport cannot listen on its address. The message contains the

@@ -33,6 +33,9 @@ public final class ClientFieldNumbers {
   // ReasonField, in responses
   public static final int REASON = 41;
 
+  // AdministrationField, in responses
+  public static final int CLOSED_ADMINISTRATION = 45;
+
   // IdempotencyKeyField, required in requests
   public static final int IDEMPOTENCY_KEY = Fields.FIRST_REQUIRED;
 

@@ -97,6 +97,10 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
     checkAt = workers.nanoTime() + CHECK_NANOS;
   }
 
+  ServedNode<C, R> served() {
+    return served;
+  }
+
   /** Starts a request, and passes the answer to the responder. */
   void start(ClientRequest request, ClientRole role, Consumer<ClientResponse> responder) {
     if (request.action() instanceof Ask && identity.isKnown() && workers.nanoTime() - checkAt < 0) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.remote;
 
+import io.quorate.client.AdministrationField;
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientRequest.SpreadLeaders;
 import io.quorate.client.ClientResponse;
@@ -60,7 +61,7 @@ public final class ClientRequestRouter {
   /** Guarded by this. */
   private boolean isStartPlanned;
 
-  private volatile boolean isAdministrationOpen;
+  private volatile Predicate<ServedNode<?, ?>> isOpen = node -> false;
 
   /**
    * Creates an object that knows no groups yet.
@@ -94,9 +95,11 @@ public final class ClientRequestRouter {
     }
   }
 
-  /** Treats clients without a certificate as operators. That role allows no commands. */
-  public void openAdministration() {
-    isAdministrationOpen = true;
+  /**
+   * Treats clients without a certificate as operators of these nodes. That role allows no commands.
+   */
+  public void openAdministration(Predicate<ServedNode<?, ?>> ofNodes) {
+    isOpen = ofNodes;
   }
 
   /** Refuses further requests to a group. */
@@ -167,9 +170,7 @@ public final class ClientRequestRouter {
     }
   }
 
-  private void start(Bytes bytes, ClientRole proven, Consumer<Bytes> responder) {
-    ClientRole role =
-        proven == ClientRole.ANYBODY && isAdministrationOpen ? ClientRole.OPERATOR : proven;
+  private void start(Bytes bytes, ClientRole role, Consumer<Bytes> responder) {
     ClientRequest request;
     try {
       request = ClientRequest.fromBytes(bytes);
@@ -181,7 +182,11 @@ public final class ClientRequestRouter {
     Consumer<ClientResponse> answer = response -> responder.accept(response.toBytes());
     if (request.action() instanceof ClientRequest.ListGroups list) {
       if (admit(request, answer)) {
-        listGroups(request, list.limit(), answer);
+        boolean refuses = role == ClientRole.ANYBODY && !nodes.values().stream().allMatch(isOpen);
+        listGroups(
+            request,
+            list.limit(),
+            page -> answer.accept(refuses ? AdministrationField.addTo(page) : page));
       }
       return;
     }
@@ -202,7 +207,7 @@ public final class ClientRequestRouter {
       requests = used.computeIfAbsent(request.group(), this::requestsOf);
     }
     if (requests != null) {
-      requests.start(request, role, answer);
+      requests.start(request, roleOf(role, isOpen.test(requests.served())), answer);
     } else {
       List<Long> others =
           nodes.keySet().stream().map(GroupId::value).limit(MAX_LISTED_GROUPS).toList();
@@ -213,6 +218,10 @@ public final class ClientRequestRouter {
               + adviceFor(request.group(), others));
       answer.accept(IdentityFields.withoutGroup(self, refusal));
     }
+  }
+
+  private static ClientRole roleOf(ClientRole proven, boolean isOpen) {
+    return proven == ClientRole.ANYBODY && isOpen ? ClientRole.OPERATOR : proven;
   }
 
   /** A request for group 0 usually comes from a caller that has chosen no group. */
@@ -287,8 +296,9 @@ public final class ClientRequestRouter {
   }
 
   private ClientResponse spreadLeaders(SpreadLeaders request, ClientRole role) {
-    boolean servesClients = nodes.values().stream().anyMatch(node -> node.access() != null);
-    String refusal = OperatorRequests.whyNoOperator(role, servesClients);
+
+    String refusal =
+        OperatorRequests.whyNoOperator(roleOf(role, nodes.values().stream().anyMatch(isOpen)));
     if (refusal != null) {
       return ClientResponse.of(Outcome.REFUSED, refusal);
     }

@@ -47,7 +47,7 @@ record OperatorRequests(ServedNode<?, ?> served) {
     if (obstacle != null) {
       return useAnotherServer(obstacle);
     }
-    String refusal = whyNoOperator(role, served.access() != null);
+    String refusal = whyNoOperator(role);
     return refusal == null ? carryOut(request) : refuse(refusal);
   }
 
@@ -67,25 +67,17 @@ record OperatorRequests(ServedNode<?, ?> served) {
         : outside;
   }
 
-  /**
-   * Returns why a client may not administer the cluster, or null if it may. Without TLS, everybody
-   * who reaches the port could do so. So the application must have allowed clients.
-   *
-   * @param servesClients whether the application has called {@code RaftNode.Builder.clients}
-   */
-  static @Nullable String whyNoOperator(ClientRole role, boolean servesClients) {
+  /** Returns why a client may not administer the cluster, or null if it may. */
+  static @Nullable String whyNoOperator(ClientRole role) {
     return switch (role) {
       case OPERATOR -> null;
       case CLIENT ->
         "this client may not administer the cluster: its certificate needs the name"
             + " quorate:operator, and a CA that is not among the servers' clientAuthorities";
       case ANYBODY ->
-        servesClients
-            ? null
-            : "this client may not administer the cluster without a certificate: use TLS, or"
-                + " allow it to everybody. For that, set openAdministration on each server (with"
-                + " Spring Boot: quorate.open-administration=true), or call"
-                + " RaftNode.Builder.clients or Structures.Builder.clients, which allow commands too";
+        "this client may not administer the cluster without a certificate: use TLS, or allow it"
+            + " to everybody who reaches the port. For that, set openAdministration on each server"
+            + " (with Spring Boot: quorate.open-administration=true)";
     };
   }
 

@@ -11,7 +11,7 @@ class OperatorRefusalTest {
   @Test
   @DisplayName("names both reasons for which a certificate makes no operator")
   void namesBothReasons() {
-    assertThat(OperatorRequests.whyNoOperator(ClientRole.CLIENT, true))
+    assertThat(OperatorRequests.whyNoOperator(ClientRole.CLIENT))
         .contains("quorate:operator", "clientAuthorities");
   }
 }

@@ -104,6 +104,7 @@ final class NodeCommand implements Callable<Integer> {
         .transport(transport.build())
         .dataDirectory(directory)
         .seeds(cluster)
+        .openAdministration(true) // Without TLS, the server listens only on loopback.
         .config(RaftConfig.builder()
             .electionTimeout(electionTimeout)
             .snapshots(snapshots.build())

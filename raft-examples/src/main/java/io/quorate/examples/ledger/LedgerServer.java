@@ -19,10 +19,10 @@ final class LedgerServer {
       System.exit(2);
     }
     var self = NodeId.of(args[0]);
-    var seeds = NodeAddress.parseSeeds(args[1]); // n1=alpha:7100,n2=beta:7100,n3=gamma:7100
+    var seeds = NodeAddress.parseSeeds(args[1]); // n1=127.0.0.1:7101,n2=127.0.0.1:7102,...
     var tcp = NettyTransport.builder("ledger", self).listen(seeds.get(self)).build();
     var machine = Ledger.SERVICE.newStateMachine();
-    var builder = machine.nodeBuilder().transport(tcp).seeds(seeds);
+    var builder = machine.nodeBuilder().transport(tcp).seeds(seeds).openAdministration(true);
     var node = builder.dataDirectory(Path.of(args[2])).start();
     Runtime.getRuntime().addShutdownHook(new Thread(node::close));
     node.awaitReady();

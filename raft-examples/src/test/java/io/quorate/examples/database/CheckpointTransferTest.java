@@ -53,7 +53,8 @@ class CheckpointTransferTest {
   private static RaftNode.Builder<List<Change>, String> builder(
       RocksStore store, NodeId id, String listen) {
     return RaftNode.builder(store, Change.CODEC)
-        .transport(NettyTransport.builder("store", id).listen(listen).build())
+        .transport(
+            NettyTransport.builder("store", id).trustedNetwork().listen(listen).build())
         .clients(Codec.utf8())
         .config(Steady.CONFIG.toBuilder()
             .snapshots(

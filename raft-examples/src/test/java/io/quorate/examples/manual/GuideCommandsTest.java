@@ -184,6 +184,7 @@ class GuideCommandsTest {
               NettyTransport.builder("counter", id).listen(seed.getValue()).build())
           .dataDirectory(terminal.temporary().resolve("counter").resolve(id.value()))
           .seeds(seeds)
+          .openAdministration(true)
           .clients(Codec.int64())
           .start());
     }

@@ -35,7 +35,7 @@ class LockServiceGuideTest {
   @Tag("thorough")
   @DisabledOnOs(OS.WINDOWS)
   void aWriteOfTheClientSurvivesTheReplacementAndTheRestore() throws Exception {
-    assumeTrue(Programs.isInstalled("curl") && Programs.hasOpenSsl3(), "needs curl and OpenSSL 3");
+    assumeTrue(Programs.isInstalled("curl"), "needs curl");
     List<String> written = GUIDE.shellLines();
     List<String> lines = new ArrayList<>(List.of(
         "cp raft-transport-netty/cli/target/quorate.jar .",

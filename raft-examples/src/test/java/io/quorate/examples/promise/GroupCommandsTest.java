@@ -56,7 +56,10 @@ class GroupCommandsTest {
     Path all = backups.resolve("all");
     Path data = directory.resolve("n1");
     try (RaftServer server = RaftServer.builder()
-        .transport(NettyTransport.builder(Servers.CLUSTER, SELF).listen(address).build())
+        .transport(NettyTransport.builder(Servers.CLUSTER, SELF)
+            .trustedNetwork()
+            .listen(address)
+            .build())
         .dataDirectory(data)
         .config(Steady.ALONE)
         .seeds(Map.of(SELF, address))

@@ -101,7 +101,7 @@ class LockCommandsTest {
         Structures structures =
             Structures.builder().start(server, 1, node -> node.bootstrap(List.of(SELF)))) {
       long fence = structures.leasedLock("a").acquire().getFence();
-      assertThat(lock("list").err()).contains("may not administer", "Structures.Builder.clients");
+      assertThat(lock("list").err()).contains("may not administer", "openAdministration");
       assertThat(lock("release", "a", "" + fence, "--yes").err()).contains("may not administer");
     }
   }

@@ -236,8 +236,10 @@ class QuorateCommandsTest {
 
   private void spread() throws IOException {
     NodeId self = NodeId.of("s1");
-    NettyTransport transport =
-        NettyTransport.builder(Servers.CLUSTER, self).listen("127.0.0.1:0").build();
+    NettyTransport transport = NettyTransport.builder(Servers.CLUSTER, self)
+        .trustedNetwork()
+        .listen("127.0.0.1:0")
+        .build();
     try (RaftServer server = RaftServer.builder()
         .transport(transport)
         .storage(MemoryLogStorage.create())
@@ -251,8 +253,10 @@ class QuorateCommandsTest {
 
   private void showLocksAndPage() throws IOException {
     NodeId self = NodeId.of("l1");
-    NettyTransport transport =
-        NettyTransport.builder(Servers.CLUSTER, self).listen("127.0.0.1:0").build();
+    NettyTransport transport = NettyTransport.builder(Servers.CLUSTER, self)
+        .trustedNetwork()
+        .listen("127.0.0.1:0")
+        .build();
     try (RaftServer server = RaftServer.builder()
             .transport(transport)
             .dataDirectory(data.resolve("l1"))
@@ -309,8 +313,10 @@ class QuorateCommandsTest {
 
   private void lookIntoService() throws IOException {
     NodeId self = NodeId.of("t1");
-    NettyTransport transport =
-        NettyTransport.builder(Servers.CLUSTER, self).listen("127.0.0.1:0").build();
+    NettyTransport transport = NettyTransport.builder(Servers.CLUSTER, self)
+        .trustedNetwork()
+        .listen("127.0.0.1:0")
+        .build();
     try (var node = TypedService.of(Blank::new, Blank.Change.class, Blank.Question.class)
         .withRemoteClients()
         .newStateMachine()
@@ -401,8 +407,9 @@ class QuorateCommandsTest {
   /** Starts a server that holds no election of its own accord. */
   private <C, R> RaftNode<C, R> start(
       RaftNode.Builder<C, R> node, NodeId id, Map<NodeId, String> addresses) throws IOException {
-    var transport =
-        NettyTransport.builder(Servers.CLUSTER, id).listen(requireNonNull(addresses.get(id)));
+    var transport = NettyTransport.builder(Servers.CLUSTER, id)
+        .trustedNetwork()
+        .listen(requireNonNull(addresses.get(id)));
     addresses.forEach(transport::peer);
     return node.transport(transport.build())
         .dataDirectory(data.resolve(id.value()))

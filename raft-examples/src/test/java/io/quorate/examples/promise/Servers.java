@@ -68,7 +68,8 @@ public final class Servers implements AutoCloseable {
   }
 
   private RaftNode.Builder<Long, Long> builder(String id) {
-    var transport = NettyTransport.builder(CLUSTER, NodeId.of(id)).listen(address(id));
+    var transport =
+        NettyTransport.builder(CLUSTER, NodeId.of(id)).trustedNetwork().listen(address(id));
     addresses.forEach((peer, address) -> transport.peer(NodeId.of(peer), address));
     return application.get().transport(transport.build()).dataDirectory(data.resolve(id));
   }

@@ -67,6 +67,7 @@ final class Bank {
 
   static NettyTransport transport(String id, String address) {
     return NettyTransport.builder(TestServers.CLUSTER, NodeId.of(id))
+        .trustedNetwork()
         .listen(address)
         .build();
   }

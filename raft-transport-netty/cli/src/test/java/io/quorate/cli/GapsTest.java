@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** The gaps of overviews in which only n1 has answered. */
@@ -30,7 +31,8 @@ class GapsTest {
         new TreeMap<>(),
         unanswered,
         new TreeMap<>(),
-        new TreeMap<>());
+        new TreeMap<>(),
+        new TreeSet<>());
   }
 
   private void assertFailsEveryCommand(Overview overview, NodeId old, String beginning) {

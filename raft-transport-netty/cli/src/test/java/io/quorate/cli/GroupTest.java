@@ -26,7 +26,10 @@ class GroupTest {
     NodeId n1 = NodeId.of("n1");
     String address = TestServers.freeAddress();
     try (RaftServer server = RaftServer.builder()
-        .transport(NettyTransport.builder("groups", n1).listen(address).build())
+        .transport(NettyTransport.builder("groups", n1)
+            .trustedNetwork()
+            .listen(address)
+            .build())
         .dataDirectory(data)
         .seeds(Map.of(n1, address))
         .config(TestServers.HASTY)

@@ -52,8 +52,10 @@ class LastServersTest {
     String address = TestServers.freeAddress();
     try (RaftNode<Void, Void> witness = RaftNode.witness()
         .clients(Codec.of(nothing -> Bytes.EMPTY, bytes -> null))
-        .transport(
-            NettyTransport.builder(TestServers.CLUSTER, id).listen(address).build())
+        .transport(NettyTransport.builder(TestServers.CLUSTER, id)
+            .trustedNetwork()
+            .listen(address)
+            .build())
         .storage(MemoryLogStorage.create())
         .seeds(Map.of(id, address))
         .config(TestServers.HASTY)

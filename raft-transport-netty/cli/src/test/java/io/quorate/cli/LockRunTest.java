@@ -75,6 +75,7 @@ class LockRunTest {
     server = RaftServer.builder()
         // A client that learned the server's own address would bypass the proxy.
         .transport(NettyTransport.builder("test", id)
+            .trustedNetwork()
             .listen("127.0.0.1:" + PORT)
             .advertise(proxy.address())
             .build())

@@ -87,7 +87,8 @@ class LockTerminalTest {
   static void start(@TempDir Path data) throws IOException {
     NodeId id = NodeId.of("n1");
     server = RaftServer.builder()
-        .transport(NettyTransport.builder("test", id).listen(ADDRESS).build())
+        .transport(
+            NettyTransport.builder("test", id).trustedNetwork().listen(ADDRESS).build())
         .dataDirectory(data)
         .config(Steady.ALONE)
         .start();

@@ -51,7 +51,10 @@ class MapCommandTest {
   @BeforeAll
   static void start() throws IOException {
     server = RaftServer.builder()
-        .transport(NettyTransport.builder("test", VOTERS.get(0)).listen(ADDRESS).build())
+        .transport(NettyTransport.builder("test", VOTERS.get(0))
+            .trustedNetwork()
+            .listen(ADDRESS)
+            .build())
         .dataDirectory(directory.resolve("data"))
         .config(Steady.ALONE)
         .start();

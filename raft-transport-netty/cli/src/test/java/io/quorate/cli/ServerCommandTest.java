@@ -44,8 +44,8 @@ class ServerCommandTest {
     data = directory.resolve("data");
     file = Files.writeString(
         directory.resolve("locks.properties"),
-        "id=n1\ncluster=locks\nelectionTimeout=200ms\nseeds=n1=" + address + "\ndataDirectory="
-            + data.toString().replace('\\', '/'));
+        "id=n1\ncluster=locks\ntransport.trustedNetwork=false\nopenAdministration=true\nelectionTimeout=200ms\nseeds=n1="
+            + address + "\ndataDirectory=" + data.toString().replace('\\', '/'));
   }
 
   @ParameterizedTest
@@ -56,8 +56,8 @@ class ServerCommandTest {
       --set=id=n9                       | 2 | choose an id among the seeds
       --set=dataDirectory=~/data        | 2 | dataDirectory:
       --set=transport.tls=absent        | 1 | absent
-      --set=transport.listen=0.0.0.0:P  | 2 | openAdministration=true
-      --set=transport.clients=0.0.0.0:P | 2 | openAdministration=true
+      --set=transport.listen=0.0.0.0:P  | 2 | quorate certificates
+      --set=transport.clients=0.0.0.0:P | 2 | quorate certificates
       --set=transport.listen=127.0.0.1:P| 1 | cannot listen on
       --http=127.0.0.1:P                | 1 | cannot listen on
       --http=8081                       | 2 | the host is missing
@@ -66,7 +66,6 @@ class ServerCommandTest {
       --set=maxMapBytes=-1              | 2 | maxMapBytes
       --set=maxWaiters=3000000000       | 2 | maxWaiters:
       --dev                             | 2 | either
-      --set=transport.listen=0.0.0.0:P --set=transport.tls=t --set=transport.tls.allowPlain=on | 2 | without TLS
       """)
   void aWrongSettingGivesOneLineAndWritesNothing(String options, int code, String cause)
       throws IOException {

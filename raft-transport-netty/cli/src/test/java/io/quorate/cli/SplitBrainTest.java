@@ -18,6 +18,7 @@ import io.quorate.transport.netty.overview.Overview;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
@@ -131,7 +132,8 @@ class SplitBrainTest {
         new TreeMap<>(),
         List.of(),
         new TreeMap<>(),
-        new TreeMap<>());
+        new TreeMap<>(),
+        new TreeSet<>());
     GroupsStatus status = new GroupsStatus(overview, false);
 
     assertThat(status.text().toString()).contains("1 with problems").doesNotContain("No problems");

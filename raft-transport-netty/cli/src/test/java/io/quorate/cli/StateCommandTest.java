@@ -134,6 +134,7 @@ class StateCommandTest {
     Path client = issue(authority, "client", subject("c").addSanUriName("quorate:client"));
     Path operator = issue(authority, "operator", subject("o").addSanUriName("quorate:operator"));
     NettyTransport transport = NettyTransport.builder(TestServers.CLUSTER, NodeId.of("n1"))
+        .trustedNetwork()
         .listen(address)
         .tls(Tls.mutual(server))
         .build();

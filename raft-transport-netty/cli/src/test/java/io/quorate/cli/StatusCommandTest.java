@@ -10,6 +10,7 @@ import io.quorate.fixtures.Steady;
 import io.quorate.model.NodeId;
 import io.quorate.text.Release;
 import io.quorate.transport.netty.NettyTransport;
+import io.quorate.transport.netty.loopback.LoopbackPorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -119,6 +120,23 @@ class StatusCommandTest {
           .contains("Release: " + Release.NAME + " on n1, n2, n3");
       assertThat(servers.run("status", "--json").out())
           .contains("\"releases\":{\"n1\":\"" + Release.NAME);
+    }
+  }
+
+  @Test
+  void saysThatNobodyCanAdministerAServer(@TempDir Path data) throws IOException {
+    NodeId id = NodeId.of("n1");
+    String address = LoopbackPorts.reserveAddress();
+    try (var node = RaftNode.builder(new Lengths(1), Codec.utf8())
+        .transport(NettyTransport.builder("texts", id).listen(address).build())
+        .dataDirectory(data)
+        .clients(Codec.int64())
+        .seeds(Map.of(id, address))
+        .start()) {
+      Await.until(() -> node.health().ready());
+      assertThat(Run.of("status", "--cluster=texts", "--server=" + address, "--timeout=50s")
+              .out())
+          .contains("Nobody can administer [n1]", "openAdministration");
     }
   }
 }

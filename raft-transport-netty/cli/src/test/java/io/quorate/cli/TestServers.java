@@ -139,6 +139,7 @@ final class TestServers implements AutoCloseable {
 
   private static NettyTransport transport(String id, String address) {
     return NettyTransport.builder(CLUSTER, NodeId.of(id))
+        .trustedNetwork()
         .listen(address)
         .handshakeTimeout(NEVER)
         .deadAfter(NEVER)

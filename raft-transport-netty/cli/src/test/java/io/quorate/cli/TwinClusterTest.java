@@ -52,6 +52,7 @@ class TwinClusterTest {
       for (int i = 0; i < 3; i++) {
         nodes.add(RaftNode.builder(new Lengths(1), Codec.utf8())
             .transport(NettyTransport.builder(TestServers.CLUSTER, NodeId.of("n" + (i + 1)))
+                .trustedNetwork()
                 .listen(addresses[i])
                 .build())
             .storage(MemoryLogStorage.create())

@@ -135,7 +135,7 @@ public final class QuorateAutoConfiguration {
       structures.clients();
       if (!settings.demandsTls()) {
         LOG.warn(
-            "{} is true, and the properties allow connections WITHOUT TLS. Everybody who reaches the port can read, change and administer the structures. Demand certificates with {} or {}.",
+            "{} is true, and the properties allow connections WITHOUT TLS. Everybody who reaches the port can read and change the structures. Demand certificates with {} or {}.",
             StarterSettings.CLIENTS,
             StarterSettings.BUNDLE,
             StarterSettings.TLS);

@@ -81,14 +81,12 @@ final class Servers {
     String line = "*".repeat(80);
     LOG.warn(
         "Quorate runs a single server for development on {}, with its data in {}.\n{}\nNOT FOR"
-            + " PRODUCTION. {}\nFor a cluster, set {}.\nSet {}=false to turn this warning into an"
-            + " error.\n{}",
+            + " PRODUCTION. {}\nFor a cluster, set {}.\n{}",
         address,
         data == null ? "memory" : data,
         line,
         DEVELOPMENT_RISK,
         String.join(", ", StarterSettings.REQUIRED),
-        StarterSettings.DEVELOPMENT,
         line);
     settings.noteDevelopment();
     return server.start();

@@ -13,16 +13,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.boot.cloud.CloudPlatform;
 import org.springframework.context.support.DefaultLifecycleProcessor;
 import org.springframework.core.SpringProperties;
 import org.springframework.core.env.Environment;
 
 /** The checked properties: those of the starter, and those that go to {@link RaftProperties}. */
 final class StarterSettings {
-  private static final Logger LOG = LoggerFactory.getLogger(StarterSettings.class);
 
   static final String ENABLED = "quorate.enabled";
   static final String STRUCTURES = "quorate.structures.enabled";
@@ -102,14 +98,14 @@ final class StarterSettings {
     List.of(ENABLED, STRUCTURES, PROBES).forEach(name -> takeSwitch(name, isOn(environment, name)));
     takeSwitch(SHEDLOCK, isTurnedOn(environment, SHEDLOCK));
     allowsClients = given.take(CLIENTS, StarterSettings::truth).orElse(false);
-    if (given.text(ClientMode.SERVERS).filter(String::isEmpty).isPresent()) {
+    allowsDevelopment = given.take(DEVELOPMENT, StarterSettings::truth).orElse(false);
+    if (allowsDevelopment
+        && given.text(ClientMode.SERVERS).filter(String::isEmpty).isPresent()) {
       // A test can undo the properties of a client only by emptying them. Other empty values stay
       // mistakes, because a variable that production lacks must not start a server for development.
       given.removeIfAllEmpty(OF_A_CLUSTER);
     }
     servers = given.take(ClientMode.SERVERS, StarterSettings::addresses).orElse(List.of());
-    allowsDevelopment =
-        given.take(DEVELOPMENT, StarterSettings::truth).orElseGet(() -> !isInCloud(environment));
     lease = given.take(LEASE, Parse::duration);
     waitLimit =
         given.take(ENDS_WAITS, StarterSettings::waitLimit).orElse(Structures::limitUntimedWaits);
@@ -117,8 +113,13 @@ final class StarterSettings {
     maxKeys = given.take(MAX_KEYS, Integer::valueOf);
     boolean namesBundle = given.has(BUNDLE);
     bundle = given.take(BUNDLE, text -> text);
-    if (namesBundle && bundle.isEmpty() && !given.hasAnyBelow(TLS)) {
-      LOG.warn("{} is empty, so Quorate runs WITHOUT TLS.", BUNDLE);
+    if (namesBundle
+        && bundle.isEmpty()
+        && !given.hasAnyBelow(TLS)
+        && !isDevelopment()
+        && !isTrainingRun) {
+      throw new SetupException(
+          BUNDLE + " is empty.", "Name a bundle, or remove the property to run without TLS.");
     }
     if (bundle.isPresent() || given.hasAnyBelow(TLS)) {
       // Without TLS they stay a mistake, because their author may believe that they turn it on.
@@ -247,8 +248,7 @@ final class StarterSettings {
     }
     throw new SetupException(
         !describesServer()
-            ? "Quorate has no configuration. It starts no server for development, because "
-                + DEVELOPMENT + " is false, which is the default on a cloud platform."
+            ? "Quorate has no configuration. Is the right profile active?"
             : "The configuration of Quorate is incomplete. It has only "
                 + Stream.concat(given.rest().keySet().stream(), bundle.map(any -> BUNDLE).stream())
                     .toList()
@@ -257,16 +257,12 @@ final class StarterSettings {
             + (given.has("quorate.seeds")
                 ? ""
                 : " For a client of other servers, set " + ClientMode.SERVERS + " and " + CLUSTER
-                    + " instead."));
-  }
-
-  private static boolean isInCloud(Environment environment) {
-    CloudPlatform platform = CloudPlatform.getActive(environment);
-    return platform == null
-        ? environment
-            .getProperty("AWS_EXECUTION_ENV", "")
-            .startsWith("AWS_ECS") // Boot 3.5 does not detect ECS.
-        : platform != CloudPlatform.NONE;
+                    + " instead.")
+            + (describesServer()
+                ? ""
+                : " For a server for development, which deletes its data when it stops, pass --"
+                    + DEVELOPMENT
+                    + "=true or put that into a local profile, but never into application.properties."));
   }
 
   private static Consumer<Structures> waitLimit(String text) {

@@ -76,6 +76,7 @@ final class Applications implements AfterEachCallback {
         .bannerMode(Banner.Mode.OFF)
         .registerShutdownHook(false)
         .properties("logging.level.root=off", "server.address=127.0.0.1", "server.port=0")
+        .properties("quorate.development=true")
         .properties(properties)
         .run();
     started.add(context);

@@ -189,7 +189,7 @@ class ClientSettingsTest {
     "quorate.cluster=, false"
   })
   void emptyValuesUndoAClientOnlyTogether(String properties, boolean isUndone) {
-    var settings = new StarterSettings(environment(properties));
+    var settings = new StarterSettings(environment("quorate.development=true " + properties));
     assertThat(settings.isDevelopment()).isEqualTo(isUndone);
     assertThat(catchThrowable(() -> settings.ofServer(Map.of())) == null).isEqualTo(isUndone);
   }

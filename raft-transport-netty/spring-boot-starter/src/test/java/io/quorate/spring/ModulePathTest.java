@@ -62,7 +62,7 @@ class ModulePathTest {
           var problem = Class.forName("io.quorate.spring.Problem").getDeclaredMethod("of", Throwable.class);
           problem.setAccessible(true);
           problem.invoke(null, new IllegalStateException());
-          try (var context = SpringApplication.run(App.class)) {
+          try (var context = SpringApplication.run(App.class, "--quorate.development=true")) {
             RaftNode<Long, Long> node = context.getBean(RaftNode.class);
             System.out.println("sum " + node.propose(5L, java.time.Duration.ofMinutes(1)).join().result());
           }

@@ -142,13 +142,11 @@ class SettingsTest {
         .hasMessageContaining(hidden + " comes from a property source that cannot be listed");
   }
 
-  @Test
-  void warnsThatAnEmptyBundleMeansNoTls() throws IOException {
-    var environment = environment(clusterWith("QUORATE_SSL_BUNDLE", ""), "");
-    assertThat(Warnings.during(
-            StarterSettings.class,
-            () -> assertThat(new StarterSettings(environment).bundle).isEmpty()))
-        .containsExactly("quorate.ssl.bundle is empty, so Quorate runs WITHOUT TLS.");
+  @ParameterizedTest
+  @CsvSource({"other: 1", "quorate.development: true"})
+  void anEmptyBundleDoesNotTurnTlsOff(String yaml) {
+    assertThatThrownBy(() -> read(clusterWith("QUORATE_SSL_BUNDLE", ""), yaml))
+        .hasMessageContaining("quorate.ssl.bundle is empty");
   }
 
   @Test
@@ -158,9 +156,9 @@ class SettingsTest {
   }
 
   @Test
-  void countsEcsAsACloudPlatform() throws IOException {
-    var environment = environment(Map.of("AWS_EXECUTION_ENV", "AWS_ECS_FARGATE"), "");
-    assertThat(new StarterSettings(environment).isDevelopment()).isFalse();
+  void emptySettingsOfAClientStartNoServer() {
+    assertThatThrownBy(() -> read(Map.of("QUORATE_CLIENT_SERVERS", "", "QUORATE_CLUSTER", ""), ""))
+        .hasMessageContaining("cluster: the value is missing");
   }
 
   @ParameterizedTest
@@ -211,10 +209,10 @@ class SettingsTest {
       quorate.data-directory: data         | Set quorate.id, quorate.cluster, quorate.seeds.
       quorate.transport.listen: 0.0.0.0:1  | It has only [quorate.transport.listen]
       quorate.transport.tls: /tls          | It has only [quorate.transport.tls]
-      {quorate.development: off, quorate.retries: false} | no server for development
+      {quorate.development: off, quorate.retries: false} | --quorate.development=true
       quorate.ssl.bundle: raft             | It has only [quorate.ssl.bundle]
-      quorate.development: false           | no server for development
-      spring.main.cloud-platform: kubernetes | no server for development
+      quorate.development: false           | --quorate.development=true
+      other: 1                             | --quorate.development=true
       """)
   void startsNoLoneServerByMistake(String yaml, String message) throws IOException {
     assertThat(new StarterSettings(environment(Map.of(), yaml)).isDevelopment()).isFalse();
@@ -228,10 +226,11 @@ class SettingsTest {
       quorate.snapshots.every-entries: 10
       quorate.transport.max-connections: 10
       quorate.ssl.bundle: ""
-      {quorate.development: true, spring.main.cloud-platform: kubernetes}
+      spring.main.cloud-platform: kubernetes
       """)
   void developsWithoutSettingsOfAServer(String yaml) throws IOException {
-    assertThat(new StarterSettings(environment(Map.of(), yaml)).isDevelopment()).isTrue();
+    var environment = environment(Map.of("QUORATE_DEVELOPMENT", "true"), yaml);
+    assertThat(new StarterSettings(environment).isDevelopment()).isTrue();
   }
 
   private static List<JsonNode> metadata() throws IOException {

@@ -39,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>{@code
  * NettyTransport transport = NettyTransport.builder("orders", NodeId.of("a"))
  *     .listen("0.0.0.0:7000")
+ *     .tls(Tls.mutual(Path.of("tls/a")))
  *     .peer(NodeId.of("b"), "b.example:7000")
  *     .peer(NodeId.of("c"), "c.example:7000")
  *     .build();
@@ -81,7 +82,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <h2>Security</h2>
  *
- * Without {@link NettyTransportBuilder#tls} nothing is encrypted, and the network must be trusted.
+ * Without {@link NettyTransportBuilder#tls} nothing is encrypted, so the transport listens only on
+ * loopback unless you call {@link NettyTransportBuilder#trustedNetwork}.
  *
  * <h2>Class loaders</h2>
  *
@@ -377,6 +379,7 @@ public final class NettyTransport implements Transport {
         throw new IllegalStateException(
             "the transport of " + self + " has been started or closed before");
       }
+      checkSettings();
       used = true;
       running = Libraries.PRESENT.start(
           settings.usesTls(), () -> new RunningTransport(self, settings, clusters, receiver));
@@ -384,6 +387,16 @@ public final class NettyTransport implements Transport {
     } finally {
       lock.unlock();
     }
+  }
+
+  @Override
+  public void checkSettings() throws IOException {
+    AddressChecks.requireProtected(settings);
+  }
+
+  @Override
+  public boolean isOnTrustedNetwork() {
+    return settings.trustedNetwork() && !settings.usesTls();
   }
 
   /**

@@ -30,7 +30,8 @@ public final class NettyTransportBuilder {
 
   /**
    * Sets the address to listen on. The default is any free port of 127.0.0.1, which other machines
-   * cannot reach. The host 0.0.0.0 stands for all addresses of this machine.
+   * cannot reach. The host 0.0.0.0 stands for all addresses of this machine. An address beyond
+   * loopback needs {@link #tls} or {@link #trustedNetwork}.
    */
   public NettyTransportBuilder listen(NodeAddress address) {
     settings.listenAddress = address;
@@ -146,13 +147,20 @@ public final class NettyTransportBuilder {
     return this;
   }
 
-  /**
-   * Protects all connections with mutual TLS (mTLS), also those of clients. By default nothing is
-   * encrypted. Then anybody who reaches the port can act as any client and, under the conditions in
-   * {@code docs/operate/security.md}, as a server.
-   */
+  /** Protects all connections with mutual TLS (mTLS), also those of clients. */
   public NettyTransportBuilder tls(Tls certificates) {
-    settings.tls = certificates == null ? null : certificates.files();
+    settings.tls = Objects.requireNonNull(certificates, "certificates").files();
+    return this;
+  }
+
+  /**
+   * Lets the transport listen beyond loopback without {@link #tls}, with which this method has no
+   * effect. Anybody who reaches the port can then act as any client and, under the conditions in
+   * {@code docs/operate/security.md}, as a server. If a group serves clients, they may also
+   * administer it, unless {@code openAdministration} is false.
+   */
+  public NettyTransportBuilder trustedNetwork() {
+    settings.trustedNetwork = true;
     return this;
   }
 

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * electionTimeout = 500ms
  * snapshots.everyBytes = 64MiB
  * transport.listen = 0.0.0.0:7100
+ * transport.tls = /etc/orders/tls
  * }</pre>
  *
  * <pre>{@code
@@ -163,7 +164,6 @@ public final class RaftProperties {
         given.require(SettingTable.ID),
         given.value(SettingTable.DATA_DIRECTORY).orElse(null),
         given.value(SettingTable.SEEDS).isPresent(),
-        given.value(SettingTable.OPEN_ADMINISTRATION).orElse(false),
         transport().settings(),
         given);
   }
@@ -172,6 +172,12 @@ public final class RaftProperties {
     NettyTransportBuilder transport = NettyTransport.builder(cluster, self);
     given.value(SettingTable.SEEDS).map(seeds -> seeds.get(self)).ifPresent(transport::listen);
     TlsSettings.read(given).ifPresent(transport::tls);
+    if (given
+        .value(SettingTable.TRUSTED_NETWORK)
+        .or(() -> given.value(SettingTable.OPEN_ADMINISTRATION))
+        .orElse(false)) {
+      transport.trustedNetwork();
+    }
     return given.apply(SettingTable.TRANSPORT, transport);
   }
 

@@ -73,7 +73,12 @@ final class SettingTable {
       snapshots("joinBySnapshot", Values::truth, SnapshotPolicy.Builder::joinBySnapshot),
       snapshots("designated", Values::nodeIds, SnapshotPolicy.Builder::designated));
 
+  /** It has no setter, because its default is {@code openAdministration}. */
+  static final Setting<NettyTransportBuilder, Boolean> TRUSTED_NETWORK =
+      transport("trustedNetwork", Values::truth, (b, v) -> {});
+
   static final List<Setting<NettyTransportBuilder, ?>> TRANSPORT = List.of(
+      TRUSTED_NETWORK,
       transport("listen", NodeAddress::of, NettyTransportBuilder::listen),
       transport("advertise", text -> text, (builder, address) -> builder.advertise(address)),
       transport("clients", text -> text, NettyTransportBuilder::clients),

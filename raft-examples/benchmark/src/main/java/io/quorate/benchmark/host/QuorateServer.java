@@ -92,8 +92,9 @@ final class QuorateServer implements Target {
   }
 
   static NettyTransport transport(HostSettings settings, int number) {
-    var transport =
-        NettyTransport.builder(HostSettings.CLUSTER, id(number)).listen(settings.address(number));
+    var transport = NettyTransport.builder(HostSettings.CLUSTER, id(number))
+        .trustedNetwork()
+        .listen(settings.address(number));
     if (settings.scenario().hasTls()) {
       transport.tls(Tls.mutual(Path.of(settings.directory())));
     }

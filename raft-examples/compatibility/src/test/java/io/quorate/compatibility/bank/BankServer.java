@@ -34,6 +34,7 @@ public final class BankServer {
             .build())
         .dataDirectory(Path.of(self.value(), "raft"))
         .seeds(seeds)
+        .openAdministration(true)
         .clients(Codec.int64())
         .start()) {
       Console.startLoad(args[0], 0, Console.PAUSE, node::propose);

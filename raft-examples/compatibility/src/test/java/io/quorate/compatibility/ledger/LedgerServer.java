@@ -56,6 +56,7 @@ public final class LedgerServer {
     if (groups == 1) {
       Ledger ledger = new Ledger();
       RaftNode.Builder<String, Long> node = RaftNode.builder(ledger, Codec.utf8())
+          .openAdministration(true)
           .config(CONFIG)
           .transport(transport)
           .dataDirectory(data)
@@ -66,6 +67,7 @@ public final class LedgerServer {
       return;
     }
     try (RaftServer server = RaftServer.builder()
+        .openAdministration(true)
         .config(CONFIG)
         .transport(transport)
         .dataDirectory(data)

@@ -37,6 +37,7 @@ public final class NotesServer {
     var machine = Notes.SERVICE.newStateMachine();
     var builder = machine
         .nodeBuilder()
+        .openAdministration(true)
         .config(CONFIG)
         .transport(Console.transport(self, voters.getOrDefault(self, "")))
         .dataDirectory(data);

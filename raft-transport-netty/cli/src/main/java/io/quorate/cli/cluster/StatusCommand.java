@@ -160,6 +160,11 @@ public final class StatusCommand extends ClusterCommand {
     lines.add(aboutReleases(overview));
     lines.add(sentence);
     lines.addAll(summary.aboutUnfit());
+    if (!overview.closed().isEmpty()) {
+      map.put("closedAdministration", overview.closed());
+      lines.add("Nobody can administer " + overview.closed() + " without TLS. Enable TLS or set"
+          + " openAdministration before you need a backup or a repair.");
+    }
     changes.forEach(change -> lines.add(change.progress() + " " + change.advice()));
     StatusText whole = text.withSummary(lines);
     if (disagreement != null) {

@@ -84,9 +84,8 @@ public final class ServerCommand implements Callable<Integer> {
     if (settings.isExposed()) {
       spec.commandLine()
           .getErr()
-          .println(
-              "Warning: this server accepts connections WITHOUT TLS."
-                  + " Anybody who reaches its port can read and change all data, and administer the cluster.");
+          .println("Warning: this server accepts connections WITHOUT TLS."
+              + " Anybody who reaches its port can read and change all data.");
     }
     PrintWriter out = spec.commandLine().getOut();
     out.printf(

@@ -76,17 +76,24 @@ record ServerSettings(RaftProperties properties, ToolProperties values, boolean 
         Math.max(config.maxCommandBytes(), config.maxBatchBytes()) <= limit,
         "maxCommandBytes and maxBatchBytes must fit into a message of " + limit + " bytes");
     boolean isExposed = !isOnLoopback(values) && !values.demandsTls();
-    require(
-        !isExposed || values.opensAdministration(),
-        "this server would accept connections without TLS beyond loopback, so anybody could"
-            + " administer the cluster: set transport.tls without allowPlain, or accept that with"
-            + " openAdministration=true");
+    try {
+      properties.transport().build().checkSettings();
+    } catch (IOException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
     return new ServerSettings(properties, values, isExposed);
   }
 
   private static ServerSettings forDevelopment(Map<String, String> overrides) throws IOException {
-    Map<String, String> all = new HashMap<>(
-        Map.of("id", "local", "cluster", "development", "transport.listen", "127.0.0.1:7100"));
+    Map<String, String> all = new HashMap<>(Map.of(
+        "id",
+        "local",
+        "cluster",
+        "development",
+        "transport.listen",
+        "127.0.0.1:7100",
+        "openAdministration",
+        "true"));
     all.putAll(overrides);
     RaftProperties properties = load(null, all);
     ToolProperties values = ToolProperties.of(properties);

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -108,7 +109,8 @@ class ServiceSummaryTest {
             new TreeMap<>(),
             List.of(),
             new TreeMap<>(),
-            new TreeMap<>()),
+            new TreeMap<>(),
+            new TreeSet<>()),
         now,
         now);
     return history.summary(null).sentence("x", 0);

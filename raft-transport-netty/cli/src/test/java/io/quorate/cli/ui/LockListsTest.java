@@ -20,6 +20,7 @@ import io.quorate.transport.netty.overview.Overview;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class LockListsTest {
@@ -67,7 +68,8 @@ class LockListsTest {
         new TreeMap<>(),
         List.of(),
         new TreeMap<>(),
-        new TreeMap<>());
+        new TreeMap<>(),
+        new TreeSet<>());
     return Json.of(lists.of(overview, List.of(), null));
   }
 

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param unanswered given addresses that have failed, unless their server has answered elsewhere
  * @param changes membership changes that leaders carry out
  * @param releases release of each server that has named it
+ * @param closed servers that have said that nobody may administer them without a certificate
  */
 public record Overview(
     SortedMap<GroupId, List<ServerReport>> groups,
@@ -33,7 +34,8 @@ public record Overview(
     SortedMap<GroupId, NodeId> stored,
     List<Unanswered> unanswered,
     SortedMap<GroupId, PendingChange> changes,
-    SortedMap<NodeId, String> releases) {
+    SortedMap<NodeId, String> releases,
+    SortedSet<NodeId> closed) {
   /**
    * A given address without an answer.
    *
@@ -49,7 +51,7 @@ public record Overview(
       SortedMap<GroupId, NodeId> stored,
       SortedMap<GroupId, PendingChange> changes,
       SortedMap<NodeId, String> releases) {
-    return new Overview(groups, addresses, silent, stored, unanswered, changes, releases);
+    return new Overview(groups, addresses, silent, stored, unanswered, changes, releases, closed);
   }
 
   /** Returns the groups that an answering server runs or stores. */

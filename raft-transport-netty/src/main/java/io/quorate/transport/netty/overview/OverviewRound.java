@@ -2,6 +2,7 @@
 package io.quorate.transport.netty.overview;
 
 import io.quorate.ServerReport;
+import io.quorate.client.AdministrationField;
 import io.quorate.client.ClientAddress;
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientResponse;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -87,6 +89,7 @@ public final class OverviewRound {
   private final SortedMap<GroupId, NodeId> stored = new TreeMap<>();
   private final SortedMap<GroupId, PendingChange> changes = new TreeMap<>();
   private final SortedMap<NodeId, String> releases = new TreeMap<>();
+  private final SortedSet<NodeId> closed = new TreeSet<>();
 
   /** The one member whose groups this round fetches through another server, or null. */
   private final @Nullable NodeId relayed;
@@ -152,6 +155,9 @@ public final class OverviewRound {
             .forEach((group, change) -> changes.merge(group, change, PendingChange::orLater));
         OverviewPage page = OverviewPage.fromBytes(response.content());
         ReleaseField.of(response).ifPresent(name -> releases.put(page.server(), name));
+        if (AdministrationField.isIn(response)) {
+          closed.add(page.server());
+        }
         onPage(visit, from, page);
       } else {
         visit.failure = response.content().toUtf8();
@@ -268,7 +274,7 @@ public final class OverviewRound {
     SortedMap<GroupId, List<ServerReport>> groups = new TreeMap<>();
     reports.forEach((group, all) -> groups.put(group, List.copyOf(all.values())));
     stored.keySet().removeIf(reports::containsKey);
-    return new Overview(groups, addresses, silent, stored, unanswered(), changes, releases);
+    return new Overview(groups, addresses, silent, stored, unanswered(), changes, releases, closed);
   }
 
   private List<Overview.Unanswered> unanswered() {

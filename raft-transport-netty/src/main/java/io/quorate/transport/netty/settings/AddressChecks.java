@@ -2,6 +2,10 @@
 package io.quorate.transport.netty.settings;
 
 import io.quorate.transport.netty.NodeAddress;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.Arrays;
 
 /** Checks of a {@link NodeAddress} that are no part of the API. */
 public final class AddressChecks {
@@ -26,5 +30,30 @@ public final class AddressChecks {
       throw new IllegalArgumentException("no server can be reached at port 0: " + address);
     }
     return address;
+  }
+
+  /** Refuses a server that other machines could reach without TLS, unless it trusts them. */
+  public static void requireProtected(NetworkSettings settings) throws IOException {
+    if (!settings.needsLoopback()) {
+      return;
+    }
+    for (NodeAddress own : Arrays.asList(settings.listenAddress(), settings.clientAddress())) {
+      if (own != null && !resolve(own).isLoopbackAddress()) {
+        throw new IOException("cannot listen on " + own + " without TLS, because anybody who"
+            + " reaches the port could act as a server. Create certificates with \"quorate"
+            + " certificates\", and set the property transport.tls or call tls on the transport's"
+            + " builder. If you trust the whole network, set transport.trustedNetwork=true or call"
+            + " trustedNetwork");
+      }
+    }
+  }
+
+  /** Returns the IP address to listen on. */
+  public static InetAddress resolve(NodeAddress own) throws IOException {
+    try {
+      return InetAddress.getByName(own.host());
+    } catch (UnknownHostException e) {
+      throw new IOException("cannot listen on " + own + ": unknown host", e);
+    }
   }
 }

@@ -33,10 +33,16 @@ public record NetworkSettings(
     boolean operator,
     TransportListener listener,
     NameResolver nameResolver,
-    @Nullable TlsFiles tls) {
+    @Nullable TlsFiles tls,
+    boolean trustedNetwork) {
 
   public boolean usesTls() {
     return tls != null;
+  }
+
+  /** Returns whether the server may start only on loopback. */
+  public boolean needsLoopback() {
+    return tls == null && !trustedNetwork;
   }
 
   public static Duration positive(String name, Duration duration) {
@@ -72,6 +78,7 @@ public record NetworkSettings(
     public Duration clientDeadAfter = Duration.ofSeconds(10);
     public int maxConnections = 1000;
     public boolean operator;
+    public boolean trustedNetwork;
     public TransportListener listener = new TransportListener() {};
     public NameResolver nameResolver = NameResolver.SYSTEM;
 
@@ -105,7 +112,8 @@ public record NetworkSettings(
           operator,
           listener,
           nameResolver,
-          tls);
+          tls,
+          trustedNetwork);
     }
   }
 }

@@ -24,11 +24,10 @@ import io.netty.util.concurrent.Future;
 import io.quorate.text.LogQueue;
 import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.NodeAddress;
+import io.quorate.transport.netty.settings.AddressChecks;
 import io.quorate.transport.netty.settings.NetworkSettings;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -172,12 +171,7 @@ public final class NetworkThread {
         .childOption(RECEIVE_BUFFERS, receiveBuffers())
         .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, ANSWERS)
         .childHandler(acceptor);
-    ChannelFuture bound;
-    try {
-      bound = bootstrap.bind(InetAddress.getByName(address.host()), address.port());
-    } catch (UnknownHostException e) {
-      throw new IOException("cannot listen on " + address + ": unknown host", e);
-    }
+    ChannelFuture bound = bootstrap.bind(AddressChecks.resolve(address), address.port());
     bound.awaitUninterruptibly();
     Throwable cause = bound.cause();
     if (cause != null) {

@@ -23,7 +23,7 @@ public record ToolProperties(
     NodeId id,
     @Nullable Path dataDirectory,
     boolean hasSeeds,
-    boolean opensAdministration,
+
     NetworkSettings network,
     GivenSettings given) {
   private static volatile @Nullable Accessor accessor;

@@ -191,14 +191,15 @@ class ClientAdministrationTest {
             .bootstrap(List.of(a))
             .start());
     try (RaftClient<Long, Long> client = cluster.client(a)) {
+      assertThatThrownBy(client.propose(1L)::join)
+          .hasMessageContaining("call RaftNode.Builder.clients");
       for (CompletableFuture<?> request : List.of(
-          client.propose(1L),
           client.change(change -> change.priority(a, 1)),
           client.transferLeadership(),
           client.snapshot(a),
           client.backup(directory.resolve("backup"), a),
           client.spreadLeaders())) {
-        assertThatThrownBy(request::join).hasMessageContaining("call RaftNode.Builder.clients");
+        assertThatThrownBy(request::join).hasMessageContaining("set openAdministration");
       }
       assertThat(client.reports().join()).hasSize(1);
     }

@@ -76,6 +76,7 @@ class ForcedConfigurationTest {
         id,
         RaftNode.builder(new Sum(), Codec.int64())
             .transport(NettyTransport.builder("cluster", id)
+                .trustedNetwork()
                 .listen(requireNonNull(addresses.get(id)))
                 .build())
             .dataDirectory(data.resolve(id.value()))

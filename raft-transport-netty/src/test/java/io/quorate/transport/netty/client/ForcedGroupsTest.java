@@ -50,6 +50,7 @@ class ForcedGroupsTest {
     for (NodeId id : seeds.keySet()) {
       RaftServer server = RaftServer.builder()
           .transport(NettyTransport.builder("groups", id)
+              .trustedNetwork()
               .listen(requireNonNull(seeds.get(id)))
               .build())
           .dataDirectory(directory.resolve(id.value()))

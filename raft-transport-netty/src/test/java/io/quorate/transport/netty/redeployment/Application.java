@@ -113,6 +113,7 @@ public final class Application implements RaftListener {
     return RaftNode.builder((Entry<Long> entry) -> visit("apply", entry.command()), codec)
         .clients(codec)
         .transport(NettyTransport.builder("test", self)
+            .trustedNetwork()
             .listen(String.valueOf(servers.get(self)))
             .tls(Tls.mutual(directory.resolve(self.value())))
             .build())
