@@ -294,7 +294,7 @@ public final class Driver {
 
   /** Removes Jackson's position in bytes that the reader of a report cannot see. */
   private static String withoutNoise(String message) {
-    return message.replaceAll("\\s*at \\[Source: [^\\]]*\\]", "");
+    return message.replaceAll("\\s{0,9}at \\[Source: [^\\]]{0,999}\\]", "");
   }
 
   static String shorten(String text) {

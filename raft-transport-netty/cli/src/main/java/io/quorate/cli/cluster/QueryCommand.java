@@ -93,7 +93,7 @@ public final class QueryCommand extends ClusterCommand {
     Matcher undecodable = UNDECODABLE.matcher(reason);
     if (undecodable.find()) {
       return new UsageException("the service cannot read the query: "
-          + undecodable.group(1).replaceAll("Source: [^;]*; ", ""));
+          + undecodable.group(1).replaceAll("Source: [^;]{0,999}; ", ""));
     }
     return reason.contains(LegacyPhrases.UNKNOWN_NAME + "query")
         ? new IllegalStateException("this is no typed service: " + reason, failure)

@@ -116,7 +116,7 @@ public final class GroupResults {
 
   /** Hides how far a new server has caught up, which differs in each group. */
   private static String withoutProgress(String reason) {
-    return reason.replaceAll("\\d+ of \\d+ entries, round \\d+", "#");
+    return reason.replaceAll("\\b\\d+ of \\d+ entries, round \\d+", "#");
   }
 
   private String failure(List<GroupId> groups) {
