@@ -6,6 +6,7 @@ import io.quorate.core.api.Effect;
 import io.quorate.message.extension.StateCheck.Blame;
 import io.quorate.model.LogEntry;
 import io.quorate.model.NodeId;
+import io.quorate.model.RaftRole;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.runtime.admin.PendingDecision;
 import io.quorate.runtime.admin.PendingForce;
@@ -192,6 +193,9 @@ final class EffectHandler<C, R> {
     } else if (effect instanceof Effect.ReadsFailed failed) {
       parts.reads.onFailed(failed);
     } else if (effect instanceof Effect.RoleChanged changed) {
+      if (changed.role() == RaftRole.LEADER) {
+        parts.proposals.ofFollowers().onLeading(changed.term());
+      }
       parts.announcer.onChange();
       observer.on(new NodeEvent.RoleChanged(changed.role(), changed.term(), changed.leader()));
       logIdentity(); // After a restart, no effect tells the secret.

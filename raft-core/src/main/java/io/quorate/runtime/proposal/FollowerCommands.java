@@ -76,8 +76,11 @@ public final class FollowerCommands {
   /** The processes whose messages this server has handled as the leader. */
   private final Map<Origin, Numbers> origins = new HashMap<>();
 
-  /** Term before which an unknown process may be a forgotten one. */
-  private long completeFromTerm;
+  /**
+   * Term before which an unknown process may be a forgotten one, or one whose messages this server
+   * has handled before a restart or with another disk.
+   */
+  private long completeFromTerm = Long.MAX_VALUE;
 
   /**
    * Creates an object that has seen no messages.
@@ -105,11 +108,11 @@ public final class FollowerCommands {
     if (number <= (last == null ? 0 : last.handled)) {
       return List.of(); // The sender repeats the commands with another number if it must.
     }
-    if (last == null && message.term() < completeFromTerm) {
-      return List.of(); // A refusal could deny commands that are in the log.
-    }
     CoreStatus status = coreHandle.status();
     if (!status.isLeaderFor(message)) {
+      if (last == null && message.term() < completeFromTerm) {
+        return List.of(); // A refusal could deny commands that are in the log.
+      }
       answer(message, Result.REFUSED);
       return List.of();
     }
@@ -146,6 +149,11 @@ public final class FollowerCommands {
       commands.add(new Command(message, position));
     }
     return commands;
+  }
+
+  /** Notes a term in which this process leads. */
+  public void onLeading(long term) {
+    completeFromTerm = Math.min(completeFromTerm, term);
   }
 
   private void forgetBefore(long term) {

@@ -19,6 +19,10 @@ class FormerSendersTest {
   private final SteppedNode node = new SteppedNode(A).leading();
 
   private boolean isAnswered(int sender, long term, long number) {
+    return isAnswered(node, sender, term, number);
+  }
+
+  private static boolean isAnswered(SteppedNode node, int sender, long term, long number) {
     node.transport.deliver(new Propose(
         LogId.FIRST,
         NodeId.of("s" + sender),
@@ -47,5 +51,18 @@ class FormerSendersTest {
     assertThat(isAnswered(0, 1, 1)).as("a repeat").isFalse();
     assertThat(isAnswered(0, 1, 2)).as("a late message of a forgotten sender").isFalse();
     assertThat(isAnswered(0, 2, 3)).isTrue();
+  }
+
+  @Test
+  @DisplayName("a server refuses only the commands of terms in which its own process has led")
+  void earlierProcess() {
+    node.node.stepDown();
+    node.workers.runAll();
+    assertThat(isAnswered(0, 1, 1)).as("a term of this process").isTrue();
+
+    SteppedNode restarted = new SteppedNode(A, SteppedNode.B, SteppedNode.C);
+    assertThat(isAnswered(restarted, 0, 1, 1))
+        .as("an earlier process may have led")
+        .isFalse();
   }
 }

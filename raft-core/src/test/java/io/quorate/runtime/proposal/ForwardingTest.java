@@ -288,13 +288,13 @@ class ForwardingTest extends PlayedLeader {
 
   @Test
   @DisplayName(
-      "a server that does not lead refuses the commands of others, and never sends them on")
+      "a server that has not led in this life neither denies nor sends on the commands of others")
   void onlyOnce() {
     follow();
     node.transport.deliver(request(C, 1));
 
-    assertThat(sent(ProposeResponse.class))
-        .containsExactly(new ProposeResponse(LogId.FIRST, A, C, 1, 1, Result.REFUSED));
+    assertThat(node.transport.takeSent())
+        .noneMatch(sent -> sent instanceof Propose || sent instanceof ProposeResponse);
   }
 
   private static Propose request(NodeId from, long term) {
