@@ -47,17 +47,21 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A restore needs room for the old and the new state. Any thread may capture.
  *
- * <p>A restore unpacks into {@code scratch-N}, syncs it, and renames it to {@code restored}, which
- * decides the restore. A start finishes the switch to {@code current}.
+ * <p>Besides {@code current}, this class owns the names {@code scratch-quorate-N} and
+ * {@code quorate-restored}, and deletes nothing else. A restore renames the old state away before
+ * it deletes it, so {@code current} is always whole, and no leftover replaces it.
  */
 public final class StateDirectory implements AutoCloseable {
   private static final String CURRENT = "current";
 
-  /** The whole new state, which counts from the moment in which it has this name. */
-  private static final String RESTORED = "restored";
+  /**
+   * The whole new state, which counts only without {@code current}. The name has no leading dot,
+   * because preview 9 would then overlook it, and start empty.
+   */
+  private static final String RESTORED = "quorate-restored";
 
   /** Beginning of the names that a start removes. */
-  private static final String SCRATCH = "scratch-";
+  private static final String SCRATCH = "scratch-quorate-";
 
   /** Shared, so that a capture which outlives its object never deletes the files of the next. */
   private static final AtomicLong SCRATCH_NUMBER = new AtomicLong();
@@ -103,16 +107,22 @@ public final class StateDirectory implements AutoCloseable {
   }
 
   private void recover() throws IOException {
-    List<Path> scratch;
+    // In preview 9, this is the new state, and "current" may be half deleted.
+    if (Files.exists(root.resolve("restored"))) {
+      throw new IOException(root + " contains \"restored\". If it is yours, move it elsewhere. If"
+          + " preview 9 was killed while it restored a snapshot, finish that: cd '" + root
+          + "' && rm -rf current && mv restored current");
+    }
+    if (!Files.exists(current()) && Files.exists(root.resolve(RESTORED))) {
+      rename(root.resolve(RESTORED), current());
+    }
+    delete(root.resolve(RESTORED));
     try (Stream<Path> all = Files.list(root)) {
-      scratch =
-          all.filter(path -> path.getFileName().toString().startsWith(SCRATCH)).toList();
-    }
-    for (Path path : scratch) {
-      delete(path);
-    }
-    if (Files.exists(root.resolve(RESTORED))) {
-      switchToRestored();
+      for (Path path : all.toList()) {
+        if (path.getFileName().toString().startsWith(SCRATCH)) {
+          delete(path);
+        }
+      }
     }
     if (!Files.exists(current())) {
       requireEmpty();
@@ -199,20 +209,23 @@ public final class StateDirectory implements AutoCloseable {
     try {
       PackedDirectory.read(in, draft);
       database.close();
-      Files.move(draft, root.resolve(RESTORED), StandardCopyOption.ATOMIC_MOVE);
+      rename(draft, root.resolve(RESTORED));
     } catch (Exception e) {
       deleteAfter(e, draft);
       throw e instanceof IOException io
           ? io
           : new IOException("the state in " + root + " cannot be replaced: " + e, e);
     }
-    switchToRestored();
+    Path old = newScratch();
+    if (Files.exists(current())) {
+      rename(current(), old);
+    }
+    rename(root.resolve(RESTORED), current());
+    delete(old);
   }
 
-  private void switchToRestored() throws IOException {
-    StorageDirectory.sync(root); // The old state may go only if the new one has its name for good.
-    delete(current());
-    Files.move(root.resolve(RESTORED), current(), StandardCopyOption.ATOMIC_MOVE);
+  private void rename(Path from, Path to) throws IOException {
+    Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
     StorageDirectory.sync(root);
   }
 

@@ -136,7 +136,16 @@ class StateDirectoryTest {
   @DisplayName("after a crash, the old state stays until the new one is whole")
   void crashWhileUnpacking() throws IOException {
     withOldState().close();
-    writeNew(root.resolve("scratch-1"));
+    writeNew(root.resolve("scratch-quorate-1"));
+    StateDirectory.open(root).close();
+    assertThat(files()).containsExactly("current/old");
+  }
+
+  @Test
+  @DisplayName("a leftover of a restore never replaces a state, which may have changed since")
+  void crashBeforeSwitching() throws IOException {
+    withOldState().close();
+    writeNew(root.resolve("quorate-restored"));
     StateDirectory.open(root).close();
     assertThat(files()).containsExactly("current/old");
   }
@@ -145,11 +154,41 @@ class StateDirectoryTest {
   @DisplayName("after a crash, the switch to a whole new state is finished")
   void crashWhileSwitching() throws IOException {
     withOldState().close();
-    writeNew(root.resolve("restored"));
+    writeNew(root.resolve("quorate-restored"));
+    Files.move(root.resolve("current"), root.resolve("scratch-quorate-2"));
     StateDirectory.open(root).close();
     assertThat(files()).containsExactly("current/d/f");
+  }
 
-    Files.move(root.resolve("current"), root.resolve("restored"));
+  @Test
+  @DisplayName("the files of the user stay, in a refused directory and beside a state")
+  void foreignFiles() throws IOException {
+    writeNew(root.resolve("scratch-reports"));
+    assertThatThrownBy(() -> StateDirectory.open(root)).hasMessageContaining("scratch-reports");
+    Files.createDirectory(root.resolve("current"));
+    writeNew(root.resolve("scratch-1"));
+    StateDirectory.open(root).close();
+    assertThat(files()).containsExactlyInAnyOrder("scratch-reports/d/f", "scratch-1/d/f");
+  }
+
+  /** Preview 9 unpacks into scratch-N, renames it, deletes the old state, and renames it again. */
+  @Test
+  @DisplayName("each step of a restore of preview 9 opens, or is refused with the command")
+  void crashOfPreview9() throws IOException {
+    withOldState().close();
+    writeNew(root.resolve("scratch-1"));
+    StateDirectory.open(root).close();
+    assertThat(root.resolve("current/old")).exists();
+
+    Files.move(root.resolve("scratch-1"), root.resolve("restored"));
+    for (String deleted : List.of("nothing", "current/old", "current")) {
+      Files.deleteIfExists(root.resolve(deleted));
+      List<String> before = files();
+      assertThatThrownBy(() -> StateDirectory.open(root))
+          .hasMessageContaining("cd '" + root + "' && rm -rf current && mv restored current");
+      assertThat(files()).isEqualTo(before);
+    }
+    Files.move(root.resolve("restored"), root.resolve("current"));
     StateDirectory.open(root).close();
     assertThat(files()).containsExactly("current/d/f");
   }
