@@ -185,6 +185,27 @@ final class Database implements AutoCloseable {
     }
   }
 
+  /** Returns the files that the next opening needs, except those of the WAL. */
+  List<Path> liveFiles() throws IOException {
+    try {
+      return db.getLiveFiles(/* flushMemtable= */ false).files.stream()
+          .filter(name -> !name.startsWith("/OPTIONS"))
+          .map(name -> directory.resolve(name.substring(1)))
+          .toList();
+    } catch (RocksDBException e) {
+      throw failure("cannot list its files", e);
+    }
+  }
+
+  /** Returns the number of the oldest WAL file that the next opening needs. */
+  long oldestWal() throws IOException {
+    try {
+      return db.getLongProperty("rocksdb.min-log-number-to-keep");
+    } catch (RocksDBException e) {
+      throw failure("cannot list its files", e);
+    }
+  }
+
   /** Returns the number of the newest operation. */
   long latestSequence() {
     return db.getLatestSequenceNumber();

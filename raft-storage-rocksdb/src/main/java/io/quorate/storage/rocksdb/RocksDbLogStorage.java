@@ -70,6 +70,7 @@ public final class RocksDbLogStorage implements LogStorage {
   private final Database database;
   private final LogBatch batch;
   private final PrefixPurge purge;
+  private final MissingFiles missingFiles;
 
   private final LogStates logs = new LogStates();
 
@@ -89,6 +90,7 @@ public final class RocksDbLogStorage implements LogStorage {
     this.options = options;
     this.database = database;
     this.batch = new LogBatch(database);
+    this.missingFiles = new MissingFiles(directory, database);
     this.purge = new PrefixPurge(database, logs::baseIndex, this::fail);
     stored.forEach((group, found) -> logs.publish(group, found.log()));
     stored.forEach((group, found) -> logs.publishFacts(group, found.facts()));
@@ -338,6 +340,16 @@ public final class RocksDbLogStorage implements LogStorage {
       failure = e;
     }
     return e;
+  }
+
+  @Override
+  public Optional<String> missingFile() {
+    openness.readLock().lock();
+    try {
+      return closed ? Optional.empty() : missingFiles.find();
+    } finally {
+      openness.readLock().unlock();
+    }
   }
 
   @Override

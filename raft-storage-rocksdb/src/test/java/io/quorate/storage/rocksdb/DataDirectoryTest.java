@@ -6,6 +6,9 @@ import static io.quorate.storage.rocksdb.TestLogs.verify;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.model.Bytes;
+import io.quorate.model.EntryKind;
+import io.quorate.model.LogEntry;
 import io.quorate.model.NodeId;
 import io.quorate.model.UnknownFormatException;
 import java.io.IOException;
@@ -23,6 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class DataDirectoryTest {
@@ -230,6 +235,47 @@ class DataDirectoryTest {
   private List<String> names() throws IOException {
     try (Stream<Path> files = Files.list(directory)) {
       return files.map(file -> file.getFileName().toString()).toList();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"identity", "acknowledged", "CURRENT", "MANIFEST-.*", ".*sst", ".*\\.log"})
+  void noticesAMissingFileUntilItIsBack(String name) throws IOException {
+    fill(directory, 3);
+    try (var storage = RocksDbLogStorage.open(directory);
+        var all = Files.walk(directory)) {
+      Path file = all.filter(Files::isRegularFile)
+          .filter(each -> each.getFileName().toString().matches(name))
+          .max(Path::compareTo)
+          .orElseThrow();
+      Path away = Files.move(file, temporary.resolve("away"));
+      assertThat(storage.missingFile()).contains(file.toString());
+      Files.move(away, file);
+      assertThat(storage.missingFile()).isEmpty();
+    }
+  }
+
+  @Test
+  void takesNoCopyForTheOpenWal() throws IOException {
+    try (var storage = RocksDbLogStorage.open(directory)) {
+      TestLogs.append(storage, 1);
+      Path wal = TestLogs.newestWal(directory);
+      Files.copy(Files.move(wal, temporary.resolve("away")), wal);
+      assertThat(storage.missingFile()).contains(wal.toString());
+    }
+  }
+
+  @Test
+  void missesNoFileThatRocksDbRemovesItself() throws IOException {
+    try (var storage = RocksDbLogStorage.open(directory, B, TestLogs.TINY)) {
+      for (long index = 1; index <= 600; index++) {
+        TestLogs.append(
+            storage,
+            TestLogs.G,
+            new LogEntry(index, 1, EntryKind.COMMAND, Bytes.wrap(new byte[4096])));
+        assertThat(storage.missingFile()).isEmpty();
+      }
     }
   }
 }
