@@ -423,8 +423,8 @@ public interface RaftNode<C, R> extends AutoCloseable {
    * contains every command that had completed on any server before this call.
    * {@link Recovery#restore} begins a new cluster with it.
    *
-   * <p>This server takes a snapshot for that, so prefer a follower. The file gets its name when it
-   * is complete and durable.
+   * <p>This server takes a snapshot for that, so prefer a follower. It keeps its log. The file gets
+   * its name when it is complete and durable.
    *
    * @param file new file, in an existing directory
    * @return completes with the description of the backup. It fails with an {@link IOException} if

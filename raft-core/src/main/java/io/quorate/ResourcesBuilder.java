@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate;
 
+import io.quorate.directory.ClusterFile;
 import io.quorate.directory.DirectoryCheck;
 import io.quorate.directory.ServerDirectory;
 import io.quorate.model.NodeId;
@@ -53,7 +54,7 @@ final class ResourcesBuilder {
     try {
       chosen.checkSettings();
       if (dataDirectory != null) {
-        openData(dataDirectory, chosen.self());
+        openData(dataDirectory, chosen.self(), chosen.clusterName());
       }
     } catch (IOException | RuntimeException e) {
       close();
@@ -66,14 +67,19 @@ final class ResourcesBuilder {
     return new ServerResources(chosen, log, snapshots, isOwnStore);
   }
 
-  private void openData(Path directory, NodeId self) throws IOException {
+  private void openData(Path directory, NodeId self, String cluster) throws IOException {
     LOG.info("{}: the data directory is {}", self, directory.toAbsolutePath());
     DirectoryCheck check = new DirectoryCheck(directory);
     check.beforeStart(self);
     if (snapshots == null) {
       check.requireSnapshots();
     }
+    ClusterFile name = new ClusterFile(directory, cluster);
+    boolean needsName = name.check();
     storage = ServerDirectory.openLog(directory, self);
+    if (needsName) {
+      name.write();
+    }
     if (snapshots == null) {
       snapshots = FileSnapshotStore.open(ServerDirectory.snapshots(directory));
     }

@@ -145,9 +145,9 @@ public interface StateMachine<C, R> {
    * <p>A server is marked as diverged if a majority of the voters with state machines agree against
    * it. Without such a majority, it is marked as diverged only if it has restarted since the last
    * equal digest. A diverged server is not {@linkplain Health#ready ready}, so a rolling upgrade
-   * stops there. It refuses the commands and the linearizable reads of its callers. Quorate takes
-   * no backup or snapshot from it and does not choose it for a transfer, unless you name it. The
-   * mark ends when a majority agrees with its state again.
+   * stops there. It refuses all commands and reads of its callers. Quorate takes no backup or
+   * snapshot from it and does not choose it for a transfer, unless you name it. The mark ends when
+   * a majority agrees with its state again.
    *
    * <p>A server also stores some digests, and compares them when it replays its log after a start.
    * If they differ, it stops before it answers anything, because its new release would rewrite

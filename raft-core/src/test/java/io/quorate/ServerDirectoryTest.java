@@ -10,7 +10,10 @@ import io.quorate.log.SegmentLog;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.memory.MemoryNetwork;
 import io.quorate.model.NodeId;
+import io.quorate.spi.Transport;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -54,6 +57,50 @@ class ServerDirectoryTest {
         builder().dataDirectory(directory).restart().start()) {
       assertThat(node.status().snapshotIndex()).isPositive();
       assertThat(node.propose(1L).get().result()).isEqualTo(13);
+    }
+  }
+
+  private RaftNode.Builder<Long, Long> inCluster(String name) {
+    Transport wire = new MemoryNetwork().transport(A);
+    InvocationHandler named = (proxy, method, arguments) ->
+        method.getName().equals("clusterName") ? name : method.invoke(wire, arguments);
+    return builder().dataDirectory(data).transport((Transport) Proxy.newProxyInstance(
+        Transport.class.getClassLoader(), new Class<?>[] {Transport.class}, named));
+  }
+
+  @Test
+  @DisplayName("a directory belongs to the first cluster with a name that uses it")
+  void refusesAnotherCluster() throws Exception {
+    write(A, data);
+    inCluster("shop").restart().start().close();
+    assertThatThrownBy(() -> inCluster("staging").restart().start())
+        .hasMessageContaining("contains the data of the cluster shop, not of staging");
+    inCluster("shop").restart().start().close();
+    Files.delete(data.resolve("cluster-name"));
+    inCluster("renamed").restart().start().close();
+  }
+
+  @Test
+  @DisplayName("a backup compacts no log, and restarts after backups do not let the log grow")
+  void backupKeepsTheLog(@TempDir Path backups) throws Exception {
+    write(A, data);
+    RaftConfig config = RaftConfig.builder()
+        .electionTimeout(Duration.ofMillis(50))
+        .snapshots(SnapshotPolicy.builder().everyEntries(40).trailingEntries(0).build())
+        .build();
+    for (int life = 0; life < 5; life++) {
+      try (var node = builder().config(config).dataDirectory(data).restart().start()) {
+        for (int i = 0; i < 15; i++) {
+          node.propose(1L).get();
+        }
+        node.backup(backups.resolve("b" + life)).get();
+        node.propose(1L).get();
+        if (life == 0) {
+          assertThat(node.changes(1).get().entries()).isNotEmpty();
+        } else if (life == 4) {
+          assertThat(node.status().firstIndex()).isGreaterThan(1);
+        }
+      }
     }
   }
 

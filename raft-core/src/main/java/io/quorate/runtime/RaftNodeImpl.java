@@ -48,7 +48,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The {@link RaftNode} of one group. */
-final class RaftNodeImpl<C, R> implements RaftNode<C, R>, WatchCapacity {
+final class RaftNodeImpl<C, R> implements RaftNode<C, R>, WatchCapacity, Inspectable {
   private final NodeRuntime<C, R> runtime;
   private final NodeParts<C, R> parts;
   private final NodeId self;
@@ -139,6 +139,12 @@ final class RaftNodeImpl<C, R> implements RaftNode<C, R>, WatchCapacity {
       Supplier<T> query, ReadConsistency consistency) {
     requireNonNull(query, "query");
     return read(() -> new Indexed<>(query.get(), parts.apply.stateIndex()), consistency);
+  }
+
+  @Override
+  public <T> CompletableFuture<Indexed<T>> inspect(Supplier<T> query) {
+    return admission.readForOperator(
+        () -> new Indexed<>(query.get(), parts.apply.stateIndex()), ReadConsistency.LOCAL);
   }
 
   @Override

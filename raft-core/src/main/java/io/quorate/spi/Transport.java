@@ -143,6 +143,14 @@ public interface Transport extends AutoCloseable {
   NodeId self();
 
   /**
+   * Returns the name of the cluster, or an empty string if it has none. A server refuses a data
+   * directory that it has used under another name.
+   */
+  default String clusterName() {
+    return "";
+  }
+
+  /**
    * Returns the address at which the others reach this server now, or an empty string if only they
    * know that. The server writes the address into the configuration, where it replaces another one.
    */

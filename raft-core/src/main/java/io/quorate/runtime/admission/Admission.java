@@ -277,18 +277,15 @@ public final class Admission<C, R> {
     return leaseReads.take(read) ? read.future() : submit(read);
   }
 
-  /**
-   * Waits until the state is as new as a read would need it, even if the state is marked as
-   * diverged.
-   */
-  CompletableFuture<Boolean> awaitForOperator(ReadConsistency consistency) {
+  /** Reads even if the state is marked as diverged. */
+  public <T> CompletableFuture<T> readForOperator(Supplier<T> query, ReadConsistency consistency) {
     if (application.isWitness()) {
       return RequestFuture.failed(noStateMachine());
     }
     long now = workers.nanoTime();
     long deadline = deadline(now, node.config().requestTimeout());
     return budget.take(PendingRead.WEIGHT)
-        ? new PendingRead<>(() -> true, consistency, budget, now, deadline)
+        ? new PendingRead<>(query, consistency, budget, now, deadline)
             .ofOperator()
             .submitTo(node.loop())
         : RequestFuture.failed(budget.refusal(PendingRead.WEIGHT));

@@ -48,7 +48,7 @@ public record BackupAdmission(NodeContext node, Admission<?, ?> admission, Backu
     source.requireRoom();
     check.run();
     return admission
-        .awaitForOperator(consistency)
+        .readForOperator(() -> true, consistency)
         .thenCompose(upToDate -> admission.snapshot(PendingSnapshot.Purpose.BACKUP))
         .thenApply(snapshot -> {
           check.run(); // The verdict may have come while the snapshot was written.

@@ -83,7 +83,7 @@ public final class RequestGate {
     }
     boolean isRefused = request instanceof PendingProposal
         || request instanceof PendingWatch
-        || (request instanceof PendingRead<?> read && read.promisesNewest());
+        || (request instanceof PendingRead<?> read && !read.isOfOperator());
     return isRefused ? new UnavailableException(divergence()) : null;
   }
 

@@ -76,6 +76,9 @@ public final class StateCapture {
   /** The last attempt has captured the state. */
   private boolean isAttemptCopy;
 
+  /** The last attempt is for the backup of a diverged state, and becomes no snapshot. */
+  private boolean isAttemptPrivate;
+
   /** A capture is being written. */
   private boolean writing;
 
@@ -83,8 +86,8 @@ public final class StateCapture {
   private boolean isAttemptAsked;
 
   /**
-   * The next snapshot that succeeds compacts the log. A copy of a database that only another server
-   * needs leaves the log alone, or each new member would shorten the change feed.
+   * The next snapshot that succeeds compacts the log. A backup, and a copy of a database that only
+   * another server needs, leave the log alone, or they would shorten the change feed.
    */
   private boolean owesCompaction;
 
@@ -139,11 +142,16 @@ public final class StateCapture {
     this.owesCopy = restored.start().isSnapshotLight()
         && status.configuration().members().stream()
             .anyMatch(member -> status.configuration().member(member).isWitness());
+    // What a backup has left in the log counts too, or restarts could put off compaction for ever.
+    long kept = Math.max(
+        0, newest - node.config().snapshots().trailingEntries() - status.base().index());
+    SnapshotTrigger.Backlog after = restored.backlog();
     this.trigger = new SnapshotTrigger(
         SnapshotStagger.of(node.config().snapshots(), coreHandle.id()),
         status.self(),
         new ScheduleFacts(coreHandle, snapshots),
-        restored.backlog(),
+        new SnapshotTrigger.Backlog(
+            after.entries() + kept, after.bytes(), after.replayed(), after.age()),
         node.workers().nanoTime());
   }
 
@@ -185,6 +193,9 @@ public final class StateCapture {
   /** Notes that the writer has finished its work on the last capture. */
   void onCaptureDone(long index, boolean written, long now) {
     writing = false;
+    if (isAttemptPrivate) {
+      return;
+    }
     if (written) {
       newest = Math.max(newest, index);
       endInterval();
@@ -272,8 +283,11 @@ public final class StateCapture {
     boolean isCopyAsked = !requested.isEmpty() || (copies.isOpen() && !(needed && isDiskShort()));
     boolean asked = needed || isCopyAsked;
     boolean isCopy = light == null || isCopyAsked || light.needsCopies();
+    boolean isOrdered = !requested.stream().allMatch(PendingSnapshot::isForBackup);
+    // A database keeps its state at a restart anyway.
+    isAttemptPrivate = light == null && !isOrdered && isHeldBack();
     owesCompaction |=
-        light == null || needed || !requested.isEmpty() || trigger.isLimitReached(applied, now);
+        (light == null && due) || needed || isOrdered || trigger.isLimitReached(applied, now);
     needed = false;
     copies.take(now);
     isAttemptAsked = asked;
@@ -313,6 +327,7 @@ public final class StateCapture {
       applied = failed.index() - 1;
       copies.take(now);
       isAttemptAsked = true;
+      isAttemptPrivate = false;
       trigger.onBegun(now);
       capture(now, commands.sessions().captureBefore(failed), new ArrayList<>());
     }
@@ -391,6 +406,7 @@ public final class StateCapture {
     writing = snapshots.write(
         new SnapshotWriter.Task(applied, sessions, capture, sync, List.copyOf(served))
             .compactingIf(owesCompaction)
+            .privateIf(isAttemptPrivate)
             .keptIf(capture != null && light != null && !light.needsCopies()));
     served.clear();
   }

@@ -86,6 +86,10 @@ public final class PendingRead<T> extends PendingRequest<T> implements ReadReque
     return this;
   }
 
+  public boolean isOfOperator() {
+    return isOfOperator;
+  }
+
   /** Returns whether this is a caller's read that must see every acknowledged command. */
   public boolean promisesNewest() {
     return !isOfOperator

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the snapshots of one group for backups, in parts. Every request of a client says all that
@@ -32,6 +33,9 @@ public final class BackupSource {
   private final NodePace pace;
   private final Workers workers;
   private final Workers.Worker<SnapshotTransfers.Task> streams;
+
+  private @Nullable PrivateCopy copy;
+  private long copiedAt;
 
   BackupSource(
       SnapshotSource source,
@@ -51,6 +55,29 @@ public final class BackupSource {
     if (!pinned.hasRoom(workers.nanoTime())) {
       throw tooMany();
     }
+  }
+
+  /** Takes over the only private copy, or none for null, and releases the former one. */
+  synchronized void keep(@Nullable PrivateCopy next) {
+    if (copy != null) {
+      copy.close();
+    }
+    copy = next;
+    copiedAt = workers.nanoTime();
+  }
+
+  private synchronized @Nullable PrivateCopy copy() {
+    return copy;
+  }
+
+  /** Releases a private copy that nobody reads. Returns the time of the next review. */
+  synchronized long onTime(long now) {
+    if (copy != null
+        && now - copiedAt >= PinnedSnapshots.PAUSE_NANOS
+        && !pinned.isHeld(copy.snapshot(), now)) {
+      keep(null);
+    }
+    return copy == null ? Long.MAX_VALUE : now + PinnedSnapshots.PAUSE_NANOS;
   }
 
   private static SnapshotFailedException tooMany() {
@@ -130,10 +157,18 @@ public final class BackupSource {
       throw new IllegalArgumentException(
           "a snapshot of " + snapshot.size() + " bytes has nothing at " + offset);
     }
-    return Bytes.wrap(source.read(snapshot, offset, PART_BYTES));
+    PrivateCopy own = copy();
+    return Bytes.wrap(
+        own != null && own.snapshot().equals(snapshot)
+            ? own.read(offset, PART_BYTES)
+            : source.read(snapshot, offset, PART_BYTES));
   }
 
   private StoredSnapshot find(Predicate<StoredSnapshot> isMeant, EntryId last) throws IOException {
+    PrivateCopy own = copy();
+    if (own != null && isMeant.test(own.snapshot())) {
+      return own.snapshot();
+    }
     return source
         .find(isMeant)
         .orElseThrow(() -> new SnapshotFailedException(

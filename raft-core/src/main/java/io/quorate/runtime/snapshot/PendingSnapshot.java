@@ -17,11 +17,15 @@ public final class PendingSnapshot extends PendingRequest<SnapshotMetadata> impl
     BACKUP
   }
 
-  final Purpose purpose;
+  private final Purpose purpose;
 
   public PendingSnapshot(long madeAt, Purpose purpose) {
     super(madeAt, NO_DEADLINE);
     this.purpose = purpose;
+  }
+
+  public boolean isForBackup() {
+    return purpose == Purpose.BACKUP;
   }
 
   @Override

@@ -68,6 +68,7 @@ public final class SnapshotParts {
     PinnedSnapshots pinned = new PinnedSnapshots();
     keeper = new CaptureKeeper(node, compaction, sending, pinned);
     SnapshotSource source = new SnapshotSource(store, node.group(), keeper::usable);
+    backups = new BackupSource(source, pinned, pace, workers, transferQueue);
     SnapshotRetention retention = null;
     if (store == null) {
       writer = null;
@@ -82,14 +83,14 @@ public final class SnapshotParts {
               || keeper.needs(snapshot));
       writer = new SnapshotWriter(
           node,
-          new SnapshotWriter.Target(store, pace, retention, keeper),
+          new SnapshotWriter.Target(store, pace, retention, keeper, backups),
           compaction,
           callbacks,
           observer,
           meter,
           transferQueue);
     }
-    backups = new BackupSource(source, pinned, pace, workers, transferQueue);
+
     receiver = new SnapshotReceiver(node, store, pace, space, compaction, retention);
     sender = new SnapshotSender(
         source,
@@ -113,9 +114,11 @@ public final class SnapshotParts {
         Failures.log(LOG, "the snapshots of " + node.group() + " could not be listed", e);
       }
     }
-    node.start(
-        transferQueue,
-        tasks -> Math.min(transfers.handle(tasks), keeper.onTime(node.workers().nanoTime())));
+    node.start(transferQueue, tasks -> {
+      long next = transfers.handle(tasks);
+      long now = node.workers().nanoTime();
+      return Math.min(next, Math.min(keeper.onTime(now), backups.onTime(now)));
+    });
     if (writer != null) {
       node.start(writerQueue, writer);
     }
@@ -203,7 +206,10 @@ public final class SnapshotParts {
    */
   public void close(CompletableFuture<Void> capturesEnded, CompletableFuture<Void> transfersEnded) {
     CompletableFuture<Void> writerEnded = new CompletableFuture<>();
-    CompletableFuture<?> unused = writerEnded.thenRun(() -> keeper.close(capturesEnded));
+    CompletableFuture<?> unused = writerEnded.thenRun(() -> {
+      backups.keep(null);
+      keeper.close(capturesEnded);
+    });
     writerQueue.close(Duration.ZERO);
     writerQueue.whenEnded(() -> writerEnded.complete(null));
     if (writer != null) {

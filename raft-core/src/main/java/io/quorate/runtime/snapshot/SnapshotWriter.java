@@ -24,6 +24,8 @@ import io.quorate.text.SafeLogger;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
@@ -46,6 +48,7 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
    *     copy needs it too, or a power failure would leave a state that must be restored.
    * @param mayKeep whether the group can do without a stored copy of this capture
    * @param compacts whether log compaction follows, also on the members that get each snapshot
+   * @param isPrivate whether the capture becomes a {@link PrivateCopy}
    */
   public record Task(
       long index,
@@ -54,22 +57,27 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
       BooleanSupplier sync,
       List<PendingSnapshot> waiting,
       boolean mayKeep,
-      boolean compacts) {
+      boolean compacts,
+      boolean isPrivate) {
     public Task(
         long index,
         SessionTableSnapshot sessions,
         @Nullable Capture capture,
         BooleanSupplier sync,
         List<PendingSnapshot> waiting) {
-      this(index, sessions, capture, sync, waiting, false, true);
+      this(index, sessions, capture, sync, waiting, false, true, false);
     }
 
     public Task keptIf(boolean isAllowed) {
-      return new Task(index, sessions, capture, sync, waiting, isAllowed, compacts);
+      return new Task(index, sessions, capture, sync, waiting, isAllowed, compacts, isPrivate);
     }
 
     public Task compactingIf(boolean isWanted) {
-      return new Task(index, sessions, capture, sync, waiting, mayKeep, isWanted);
+      return new Task(index, sessions, capture, sync, waiting, mayKeep, isWanted, isPrivate);
+    }
+
+    public Task privateIf(boolean isWanted) {
+      return new Task(index, sessions, capture, sync, waiting, mayKeep, compacts, isWanted);
     }
   }
 
@@ -84,12 +92,17 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
 
   /** The store, with the rules for adding snapshots to it and for removing them. */
   record Target(
-      SnapshotStore store, NodePace pace, SnapshotRetention oldSnapshots, CaptureKeeper keeper) {}
+      SnapshotStore store,
+      NodePace pace,
+      SnapshotRetention oldSnapshots,
+      CaptureKeeper keeper,
+      BackupSource backups) {}
 
   private final SnapshotStore store;
   private final NodePace pace;
   private final SnapshotRetention oldSnapshots;
   private final CaptureKeeper keeper;
+  private final BackupSource backups;
   private final Compaction compaction;
   private final CoreHandle coreHandle;
   private final CallbackExecutor callbacks;
@@ -124,6 +137,7 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
     this.pace = target.pace;
     this.oldSnapshots = target.oldSnapshots;
     this.keeper = target.keeper;
+    this.backups = target.backups;
     this.compaction = compaction;
     this.coreHandle = node.core();
     this.callbacks = callbacks;
@@ -251,6 +265,10 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
       return false;
     }
     SnapshotMetadata metadata = withKnownTime(store.list(coreHandle.id()), described);
+    if (task.isPrivate) {
+      writePrivate(task, metadata, isAborted);
+      return true;
+    }
     meter.begin();
     Capture capture = task.capture;
     KeptCapture kept = null;
@@ -279,15 +297,32 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
       compaction.compactBefore(task.index);
     }
     observer.on(new NodeEvent.SnapshotTaken(metadata, stored.size()));
+    succeed(task, metadata);
+    if (shares && capture != null && task.compacts) {
+      streams.post(new SnapshotTransfers.Share(stored));
+    }
+    return true;
+  }
+
+  private void writePrivate(Task task, SnapshotMetadata metadata, BooleanSupplier isAborted)
+      throws IOException {
+    // The disk of the snapshots has room for the state, unlike a container's temporary directory.
+    Path directory = store
+        .fileOf(coreHandle.id(), new StoredSnapshot(metadata, 0, 0))
+        .map(file -> Path.of(file).getParent())
+        .orElse(Path.of(System.getProperty("java.io.tmpdir")));
+    backups.keep(PrivateCopy.write(
+        directory, metadata, out -> encode(task.sessions, task.capture, out, isAborted)));
+    streams.post(new SnapshotTransfers.Read(() -> {})); // Begins the reviews of the copy.
+    succeed(task, metadata);
+  }
+
+  private void succeed(Task task, SnapshotMetadata metadata) {
     for (PendingSnapshot waiting : task.waiting) {
       // Do not call the callbacks on this thread. One that closes the node would wait for this
       // thread.
       callbacks.run(() -> waiting.succeed(metadata));
     }
-    if (shares && capture != null && task.compacts) {
-      streams.post(new SnapshotTransfers.Share(stored));
-    }
-    return true;
   }
 
   /**
@@ -296,7 +331,7 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
    */
   private boolean mayKeep(Task task) {
     return task.mayKeep
-        && task.waiting.stream().allMatch(one -> one.purpose == PendingSnapshot.Purpose.BACKUP)
+        && task.waiting.stream().allMatch(PendingSnapshot::isForBackup)
         && !hasCopyAt(task.index);
   }
 
@@ -331,18 +366,26 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
       throws IOException {
     SnapshotSink sink = store.create(coreHandle.id(), metadata);
     try {
-      SnapshotOutput out =
-          new SnapshotOutput(new BufferedOutputStream(pace.capture(sink), 1 << 16), isAborted);
-      StoredSessions.write(sessions, capture == null, out);
-      if (capture != null) {
-        capture.writeTo(out);
-      }
-      out.end();
+      encode(sessions, capture, pace.capture(sink), isAborted);
       return sink.publish();
     } catch (Throwable e) {
       sink.discard();
       throw e;
     }
+  }
+
+  private static void encode(
+      SessionTableSnapshot sessions,
+      @Nullable Capture capture,
+      OutputStream target,
+      BooleanSupplier isAborted)
+      throws IOException {
+    SnapshotOutput out = new SnapshotOutput(new BufferedOutputStream(target, 1 << 16), isAborted);
+    StoredSessions.write(sessions, capture == null, out);
+    if (capture != null) {
+      capture.writeTo(out);
+    }
+    out.end();
   }
 
   private void fail(Task task, String reason) {

@@ -178,13 +178,14 @@ class DifferentStatesTest {
         node.propose(1L),
         node.read(() -> 1),
         node.read(() -> 1, new ReadConsistency.Lease()),
+        node.read(() -> 1, ReadConsistency.atLeast(1)),
+        node.read(() -> 1, ReadConsistency.LOCAL),
         node.readWhen(() -> Optional.of(1), Duration.ofMinutes(1)))) {
       assertThatThrownBy(() -> servers.await(request))
           .isInstanceOf(UnavailableException.class)
           .hasMessageContaining("The state of " + id + " differs");
     }
     assertThat(servers.node(N1).status().lastIndex()).isEqualTo(last);
-    assertThat(servers.await(node.read(() -> 1, ReadConsistency.LOCAL))).isEqualTo(1);
   }
 
   @Test

@@ -114,7 +114,10 @@ class StateCommandTest {
       assertThat(healthy.out()).isEqualTo("{\"accounts\":{\"ann\":5}}\n");
       assertThat(healthy.err()).doesNotContain("Warning");
       assertThat(diverged.out()).isEqualTo("{\"accounts\":{\"ann\":6}}\n");
-      assertThat(diverged.err()).contains("a restart does not repair it");
+      // A restart must still rebuild the state from the log.
+      assertThat(nodes.get(2).status().snapshotIndex()).isZero();
+      assertThat(directory.resolve("n3/snapshots"))
+          .isDirectoryNotContaining("glob:**.{snapshot,tmp}");
 
       Steady.close(nodes.subList(1, 3));
       nodes.get(0).stepDown();

@@ -143,6 +143,11 @@ public final class NettyTransport implements Transport {
   }
 
   @Override
+  public String clusterName() {
+    return settings.clusterId();
+  }
+
+  @Override
   public NodeId self() {
     return self;
   }

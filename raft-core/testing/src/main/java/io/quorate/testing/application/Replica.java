@@ -4,9 +4,9 @@ package io.quorate.testing.application;
 import io.quorate.Indexed;
 import io.quorate.RaftException;
 import io.quorate.RaftNode;
-import io.quorate.ReadConsistency;
 import io.quorate.concurrent.Waits;
 import io.quorate.core.api.StopReason;
+import io.quorate.runtime.Inspectable;
 import io.quorate.runtime.start.NodeSettings;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -25,8 +25,7 @@ public record Replica(RaftNode<?, ?> node, NodeSettings<?, ?> settings) {
   /** Returns the digest of the present state, or nothing if the node cannot answer now. */
   Optional<Indexed<Long>> digest() {
     try {
-      return Optional.of(
-          Waits.join(node.readIndexed(settings.stateMachine()::digest, ReadConsistency.LOCAL)));
+      return Optional.of(Waits.join(((Inspectable) node).inspect(settings.stateMachine()::digest)));
     } catch (CompletionException e) {
       if (e.getCause() instanceof RaftException) {
         return Optional.empty();

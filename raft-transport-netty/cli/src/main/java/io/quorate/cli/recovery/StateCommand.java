@@ -11,7 +11,6 @@ import io.quorate.cli.console.UsageException;
 import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.snapshot.StoredSessions;
-import io.quorate.text.FindingKind;
 import io.quorate.transport.netty.RaftClient;
 import java.io.CharConversionException;
 import java.io.IOException;
@@ -41,7 +40,7 @@ public final class StateCommand extends ClusterCommand {
   @Option(
       names = "--from",
       paramLabel = "SERVER",
-      description = "Id of the server. If it has diverged, a restart then does not repair it.")
+      description = "Id of the server, which may be marked as diverged.")
   private @Nullable NodeId server;
 
   @Override
@@ -76,23 +75,12 @@ public final class StateCommand extends ClusterCommand {
     try (drafts) {
       Backup backup = new OnlineBackup(server, /* requiresQuorum= */ false, timeout())
           .download(client, reports, copy, () -> output.warn("this is" + BackupCommand.NO_QUORUM));
-      if (isDiverged(reports)) {
-        output.warn(server + " now has a snapshot of its differing state, so a restart does not"
-            + " repair it. If that state is wrong, treat " + server + " as a lost disk.");
-      }
       client.close(); // A pager must not keep a connection that is reserved for operators.
       return print(copy, backup);
     } finally {
       Files.deleteIfExists(copy);
       Files.delete(directory);
     }
-  }
-
-  private boolean isDiverged(List<ServerReport> reports) {
-    return reports.stream()
-        .flatMap(report -> report.health().findings().stream())
-        .anyMatch(found ->
-            FindingKind.STATE_DIFFERS.is(found.kind()) && found.server().equals(server));
   }
 
   private int print(Path source, Backup backup) throws IOException {

@@ -20,9 +20,9 @@ import java.nio.file.Path;
 import java.util.Collection;
 
 /**
- * A data directory that holds only the structures of one cluster. The library checks the server's
- * id, but stores neither the cluster's name nor the kind of a state machine. So this class adds the
- * file {@code cluster}, which has the name in one line.
+ * A data directory that holds only the structures of one cluster. The library does not store the
+ * kind of a state machine. So this class adds the file {@code cluster}, which has the name in one
+ * line.
  */
 record ClusterDirectory(Path path, String cluster) {
   private static final String MARK = "cluster";
