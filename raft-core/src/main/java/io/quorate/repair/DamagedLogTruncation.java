@@ -5,7 +5,9 @@ import io.quorate.core.log.FailedCommandList;
 import io.quorate.directory.ServerDirectory;
 import io.quorate.log.SegmentLog;
 import io.quorate.log.StoppedLog;
+import io.quorate.model.ClusterNumber;
 import io.quorate.model.EntryId;
+import io.quorate.model.Fork;
 import io.quorate.model.GroupId;
 import io.quorate.model.HardState;
 import io.quorate.model.LogEntry;
@@ -25,7 +27,9 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Ends the damaged log of a stopped server before the damage. Copies everything that can be read
@@ -66,10 +70,16 @@ public final class DamagedLogTruncation {
       for (GroupId group : damaged.groups()) {
         Extensions.requireKnownFacts(group, damaged.facts(group));
       }
+      SortedSet<GroupId> groups = new TreeSet<>(damaged.groups());
+      groups.addAll(snapshots.groups());
+      if (groups.isEmpty()) {
+        throw new IOException("no entry and no snapshot in " + dataDirectory + " is readable, so"
+            + " nothing was changed. Use another server, or restore a backup");
+      }
       try (LogStorage whole = SegmentLog.open(draft)) {
         DamagedLogTruncation cut =
             new DamagedLogTruncation(damaged, snapshots, whole, DiskOrigin.SEEDS.diskId(drawn));
-        for (GroupId group : damaged.groups()) {
+        for (GroupId group : groups) {
           ends.put(group, cut.copy(group));
         }
       }
@@ -89,7 +99,10 @@ public final class DamagedLogTruncation {
 
   /** Copies the log of a group up to the damage. Returns the index of the last entry. */
   private long copy(GroupId group) throws IOException {
-    RecoveredLog log = afterSnapshot(group, damaged.log(group).orElseThrow());
+    RecoveredLog log = damaged
+        .log(group)
+        .map(found -> afterSnapshot(group, found))
+        .orElseGet(() -> ofSnapshot(group));
     whole.write(List.of(LogWrite.base(group, log.base())));
     long last = log.base().lastIncluded().index();
     while (last < log.lastIndex()) {
@@ -107,6 +120,25 @@ public final class DamagedLogTruncation {
         List.of(new LogWrite(group, state, null, 0, List.of())),
         Map.of(group, damaged.facts(group)));
     return last;
+  }
+
+  /** Returns the log of a group of which only a snapshot is left. */
+  private RecoveredLog ofSnapshot(GroupId group) {
+    SnapshotMetadata newest = snapshots.newest(group).orElseThrow();
+    EntryId last = newest.lastIncluded();
+    ClusterNumber cluster = newest.configuration().cluster();
+    HardState state = new HardState(
+        last.term(),
+        null,
+        last.index(),
+        diskId,
+        0,
+        0,
+        List.of(),
+        cluster,
+        Fork.NONE,
+        newest.time());
+    return new RecoveredLog(state, newest.at(0), last.index(), List.of(), List.of());
   }
 
   /** Returns the log after the newest snapshot, because the entries before it are not needed. */

@@ -45,7 +45,7 @@ public final class SnapshotRescue {
       if (snapshot != null && StoredSessions.isLight(file.read(snapshot, 0).toByteArray())) {
         // An older copy would pass for the state, but can lack any number of commands.
         throw new IOException("the state of " + self + " is in its database, which only the"
-            + " application can copy. Start the server, which needs no quorum for a backup");
+            + " application can copy. Start the server, and back it up with --without-quorum");
       }
       // A server that was a witness then has written a snapshot without a state.
       if (snapshot != null
@@ -58,7 +58,7 @@ public final class SnapshotRescue {
     }
     throw new IOException(
         self + " has no intact snapshot, and only the application can compute the state"
-            + " from the log. Start the server, which needs no quorum for a backup");
+            + " from the log. Start the server, and back it up with --without-quorum");
   }
 
   private static boolean isValid(SnapshotMetadata snapshot, RecoveredLog log) {

@@ -75,6 +75,13 @@ public final class StoppedSnapshots implements AutoCloseable {
     return Optional.ofNullable(newest.get(group));
   }
 
+  /** Returns the groups that have a snapshot, except those whose deletion has begun. */
+  public List<GroupId> groups() {
+    return newest.keySet().stream()
+        .filter(group -> Files.notExists(files.get(0).resolveSibling(FileNames.removed(group))))
+        .toList();
+  }
+
   /** Reads all snapshots. Returns one exception for each damaged file, which it names. */
   public List<IOException> verify() {
     List<IOException> found = new ArrayList<>();

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -33,7 +32,7 @@ import java.util.zip.CRC32C;
  * </pre>
  *
  * @param source one line that tells where the backups come from
- * @param groups groups that the cluster had in any run
+ * @param groups groups that the cluster had
  * @param isComplete whether each of them has got its backup
  */
 public record BackupSet(
@@ -84,38 +83,22 @@ public record BackupSet(
   }
 
   /**
-   * Begins a set in a new or empty directory, or continues an incomplete one of the same cluster
-   * and source. That one keeps its groups.
-   *
-   * @throws IOException if the directory contains anything else
+   * Begins a set in a new or empty directory. An incomplete one is not continued, because its files
+   * lack the writes since then.
    */
   public static BackupSet begin(
       Path directory, String cluster, String source, Collection<GroupId> groups)
       throws IOException {
-    SortedSet<GroupId> all = new TreeSet<>(groups);
     if (isAt(directory)) {
-      BackupSet earlier = read(directory);
-      if (earlier.isComplete || !earlier.cluster.equals(cluster)) {
-        throw new IOException(
-            directory
-                + " contains another backup already, and a backup replaces no other: choose a new directory");
-      }
-      if (!earlier.source.equals(source)) {
-        throw new IOException(directory + " contains a backup from another source ("
-            + earlier.source + ", and not " + source + "): choose a new directory");
-      }
-      all.addAll(earlier.groups);
+      throw new IOException(
+          directory
+              + " contains another backup already, and a backup replaces no other: choose a new directory");
     } else if (Files.exists(directory) && !isEmpty(directory)) {
       throw new IOException(
           directory + " exists already: a backup of all groups needs a new or empty directory");
     }
     StorageDirectory.create(directory);
-    try (DirectoryStream<Path> drafts = Files.newDirectoryStream(directory, "g*.backup.*.part")) {
-      for (Path draft : drafts) {
-        Files.delete(draft);
-      }
-    }
-    BackupSet set = new BackupSet(directory, cluster, source, all, false);
+    BackupSet set = new BackupSet(directory, cluster, source, new TreeSet<>(groups), false);
     Path draft = directory.resolve(DRAFT);
     Files.writeString(draft, set.manifest());
     try (FileChannel channel = FileChannel.open(draft, StandardOpenOption.WRITE)) {
@@ -154,16 +137,12 @@ public record BackupSet(
   }
 
   /**
-   * Notes whether a quorum confirms the backup that is about to be written. The note comes first,
-   * so that no crash leaves an unconfirmed backup without it.
+   * Notes that no quorum confirms the backup that is about to be written. The note comes first, so
+   * that no crash leaves an unconfirmed backup without it.
    */
-  public void expect(GroupId group, boolean isConfirmed) throws IOException {
-    if (!isConfirmed) {
-      Files.write(markOf(group), new byte[0]);
-      StorageDirectory.sync(directory);
-    } else if (Files.deleteIfExists(markOf(group))) {
-      StorageDirectory.sync(directory);
-    }
+  public void markUnconfirmed(GroupId group) throws IOException {
+    Files.write(markOf(group), new byte[0]);
+    StorageDirectory.sync(directory);
   }
 
   /** Returns whether a group has a backup that no quorum has confirmed. */

@@ -153,7 +153,8 @@ public final class StoredState {
           + " is empty, but there is a snapshot of "
           + stored.get(0).metadata().lastIncluded()
           + " from an earlier log. Check the path of the log, and that its volume is mounted. Only if"
-          + " the log is lost for good, remove the snapshots as well");
+          + " the log is lost for good, remove the snapshots as well, and keep them"
+          + " until you know that other servers have the state");
     }
   }
 

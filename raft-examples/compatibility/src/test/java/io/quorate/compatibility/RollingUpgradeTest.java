@@ -242,7 +242,7 @@ class RollingUpgradeTest {
     // The exit code 1 stands for any finding, such as a slow disk.
     assertThat(runTool(cluster, jars, List.of(0, 1), "status", "--json"))
         .contains("\"n1\"", "\"n2\"", "\"n3\"");
-    runTool(cluster, jars, List.of(0), "backup", file);
+    runTool(cluster, jars, List.of(0), "backup", file, "--group", "0");
     Writes.check(file, earlier, cluster.ask(other, "restore", 0, file));
   }
 

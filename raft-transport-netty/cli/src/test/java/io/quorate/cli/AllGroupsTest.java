@@ -13,8 +13,6 @@ import io.quorate.model.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -102,7 +100,7 @@ class AllGroupsTest {
   }
 
   @Test
-  void continuesABackupAndRestoresOnlyAWholeOne() throws IOException {
+  void continuesNoBackupAndRestoresOnlyAWholeOne() throws IOException {
     Path backup = data.resolve("backup");
     try (TestServers restored = TestServers.ofGroups(data.resolve("new"), "n1")) {
       try (TestServers old = TestServers.startGroups(data)) {
@@ -122,8 +120,12 @@ class AllGroupsTest {
           old.start(id, List.of(4L), node -> node.restart());
         }
         Steady.elect(List.of(old.node("n1", 4)));
+        Run again = old.run("backup", ALL, backup.toString());
+        assertThat(again.err()).contains("choose a new directory");
+        assertThat(again.code()).isEqualTo(1);
+        Files.move(backup, data.resolve("failed"));
         assertThat(old.run("backup", ALL, backup.toString()).out())
-            .contains("Backed up: group 4.", "earlier run: 3 groups", "contains all groups");
+            .contains("Backed up: 4 groups (1-4).", "contains all groups");
         assertThat(old.run("backup", ALL, backup.toString()).err()).contains("replaces no other");
       }
       assertThat(Run.of("backup", "verify", backup.toString()).out())
@@ -174,30 +176,20 @@ class AllGroupsTest {
       List.of("n3", "n2", "n1").forEach(servers::stop);
       servers.start("n1", TestServers.GROUPS, node -> node.restart());
 
+      Run usual = servers.run("backup", ALL, data.resolve("sure").toString());
+      assertThat(usual.out())
+          .contains("Failed: 4 groups (1-4): no quorum of the voters answers", "--without-quorum");
+      assertThat(usual.code()).isEqualTo(1);
+      String rescue = data.resolve("local").toString();
       assertThat(servers
-              .run("backup", ALL, data.resolve("sure").toString(), "--require-quorum")
-              .out())
-          .contains("Failed: 4 groups (1-4): no quorum of the voters answers");
-      Run local = servers.run("backup", ALL, data.resolve("local").toString());
+              .run("backup", ALL, rescue, "--without-quorum", "--require-quorum")
+              .code())
+          .isEqualTo(2);
+      Run local = servers.run("backup", ALL, rescue, "--without-quorum", "--json");
       assertThat(local.err()).contains("for 4 groups (1-4)", "without a quorum");
+      assertThat(local.out()).contains("\"unconfirmed\":[1,2,3,4]");
       assertThat(local.code()).isZero();
-      Files.move(data.resolve("local/manifest"), data.resolve("local/manifest.incomplete"));
-      String resumed = data.resolve("local").toString();
-      assertThat(servers.run("backup", ALL, resumed, "--require-quorum").out())
-          .contains("Failed: 4 groups (1-4): an earlier run");
-      String longAgo = "2020-02-03T04:05:06Z";
-      Files.setLastModifiedTime(
-          data.resolve("local/g2.backup"), FileTime.from(Instant.parse(longAgo)));
-      Run repeated = servers.run("backup", ALL, resumed, "--json");
-      assertThat(repeated.code()).isZero();
-      assertThat(repeated.err()).contains("from an earlier run", " days old (" + longAgo + ")");
-      assertThat(local.err()).doesNotContain("earlier run");
-      assertThat(repeated.out())
-          .contains(
-              "\"oldestKept\":\"" + longAgo,
-              "\"unconfirmed\":[1,2,3,4]",
-              "\"unchanged\":[1,2,3,4]");
-      assertThat(Run.of("backup", "verify", resumed).err()).contains("without a quorum");
+      assertThat(Run.of("backup", "verify", rescue).err()).contains("without a quorum");
 
       servers.stop("n1");
       String n1 = servers.directory("n1").toString();
@@ -219,7 +211,7 @@ class AllGroupsTest {
   }
 
   @Test
-  void eachChangeOfOneGroupNamesTheOthers() throws IOException {
+  void eachChangeOfOneGroupNeedsAChoiceAmongSeveral() throws IOException {
     try (TestServers servers = TestServers.ofGroups(data, "n1", "n2")) {
       for (String id : List.of("n1", "n2")) {
         servers.start(id, List.of(0L, 1L), node -> node.bootstrap(servers.seeds()));
@@ -230,9 +222,14 @@ class AllGroupsTest {
           "transfer n1",
           "member demote n2",
           "member promote n2",
-          "snapshot n1",
-          "version 1",
           "member remove n2")) {
+        Run run = servers.run(command.split(" "));
+        assertThat(run.err()).as(command).containsOnlyOnce("leaves out group 1");
+        assertThat(run.code()).as("%s: %s", command, run).isEqualTo(2);
+        Run chosen = servers.run((command + " --group 0").split(" "));
+        assertThat(chosen.code()).as("%s: %s", command, chosen).isZero();
+      }
+      for (String command : List.of("snapshot n1", "version 1")) {
         Run run = servers.run(command.split(" "));
         assertThat(run.err()).as(command).containsOnlyOnce("leaves out group 1");
         assertThat(run.code()).as("%s: %s", command, run).isZero();

@@ -4,7 +4,10 @@ package io.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -74,6 +77,31 @@ class LogCutTest {
       servers.startHasty("n1");
       assertThat(servers.awaitProblem("n2 and n3 have lost their disks"))
           .contains("The majority is lost");
+    }
+  }
+
+  @Test
+  void keepsAGroupThatHasOnlyItsSnapshot(@TempDir Path data) throws IOException {
+    try (TestServers servers = TestServers.start(data)) {
+      servers.node("n1").propose("saved").join();
+      servers.settle();
+      long last = servers.node("n3").snapshot().join().lastIncluded().index();
+      servers.stopAll();
+      for (String id : List.of("n2", "n3")) {
+        try (var first =
+            Files.newDirectoryStream(servers.directory(id).resolve("log"), "*01-*.log")) {
+          Files.write(first.iterator().next(), new byte[4096], StandardOpenOption.WRITE);
+        }
+      }
+
+      Run nothing = Run.of("log", "cut", servers.directory("n2").toString(), "--yes");
+      assertThat(nothing.err()).contains("no entry and no snapshot");
+      assertThat(nothing.code()).isEqualTo(1);
+      assertThat(cutAndForce(servers.directory("n3").toString()).out())
+          .contains("ends at entry " + last + ".");
+      servers.start("n3");
+      servers.elect("n3");
+      assertThat(servers.node("n3").propose("!").join().result()).isEqualTo("saved!".length());
     }
   }
 

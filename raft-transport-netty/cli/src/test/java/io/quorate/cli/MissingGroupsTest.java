@@ -81,6 +81,7 @@ class MissingGroupsTest {
     assertThat(partial.err()).contains("incomplete");
     assertThat(partial.code()).isZero();
 
+    backup = data.resolve("next");
     assertThat(backUp().code()).isZero();
     assertThat(Run.of("backup", "verify", backup.toString()).code()).isZero();
   }
@@ -99,59 +100,16 @@ class MissingGroupsTest {
   }
 
   @Test
-  void aRepetitionRemembersTheGroupsOfTheFirstRun() throws IOException {
-    start(1, 2);
-    servers.node("n1", 2).close();
-    assertThat(backUp().code()).isEqualTo(1);
-    servers.delete("n1", 2);
-
-    Run second = backUp();
-
-    assertThat(second.out()).contains("Failed: group 2: an earlier run", "incomplete");
-    assertThat(second.code()).isEqualTo(1);
-  }
-
-  @Test
-  void aRepetitionTakesNoOtherSource() throws IOException {
+  void theCopyOfAStoppedServerIsUnconfirmed() throws IOException {
     start(1, 2);
     servers.node("n1", 1).snapshot().join();
     servers.stop("n1");
     Run first = copy(servers.directory("n1"));
     assertThat(first.out()).contains("Failed: group 2");
-    assertThat(copy(servers.directory("n1")).out()).contains("earlier run: group 1");
+    assertThat(copy(servers.directory("n1")).err()).contains("choose a new directory");
     backup = backup.resolve("g1.backup");
     assertThat(Run.of("backup", "verify", backup.toString()).err()).contains("without a quorum");
     assertThat(restore().err()).contains("without a quorum");
-    backup = data.resolve("backup");
-
-    servers = TestServers.ofGroups(data.resolve("other"), "n1");
-    start(1, 2);
-    servers.node("n1", 2).snapshot().join();
-    servers.stop("n1");
-
-    assertThat(copy(servers.directory("n1")).err()).contains("another source");
-    assertThat(backup.resolve("g2.backup")).doesNotExist();
-  }
-
-  @Test
-  void aRepetitionTakesNoOtherClusterOfTheSameName() throws IOException {
-    start(1);
-    assertThat(backUp("--server", servers.address("n2")).code()).isEqualTo(1);
-    byte[] manifest = Files.readAllBytes(backup.resolve("manifest.incomplete"));
-    servers.close();
-    servers = TestServers.ofGroups(data.resolve("other"), "n1");
-
-    start(2);
-    Run disjoint = backUp();
-    start(1);
-    Run overlapping = backUp();
-
-    assertThat(overlapping.code()).isEqualTo(1);
-    assertThat(overlapping.err()).contains("group 1", "another cluster", "new directory");
-    assertThat(disjoint.code()).isEqualTo(1);
-    assertThat(disjoint.err()).contains("group 1", "cannot be compared", "new directory");
-    assertThat(backup.resolve("g2.backup")).doesNotExist();
-    assertThat(backup.resolve("manifest.incomplete")).hasBinaryContent(manifest);
   }
 
   @Test
@@ -160,7 +118,7 @@ class MissingGroupsTest {
     servers.stop("n1");
 
     assertThat(copy(servers.directory("n1")).out())
-        .contains("start n1, and back up into a new directory without --data")
+        .contains("start n1, and back up into a new directory with --without-quorum")
         .doesNotContain("Repeat");
   }
 
@@ -179,6 +137,7 @@ class MissingGroupsTest {
     assertThat(all.out()).contains("cannot be read", "incomplete");
     assertThat(Files.exists(backup.resolve("manifest"))).isFalse();
     String file = data.resolve("one").toString();
+    assertThat(Run.of("backup", file, "--data=" + n1).err()).contains("cannot be listed");
     assertThat(Run.of("backup", file, "--group=2", "--data=" + n1).err())
         .contains("cannot be read");
     assertThat(Run.of("backup", file, "--group=1", "--data=" + n1).err())

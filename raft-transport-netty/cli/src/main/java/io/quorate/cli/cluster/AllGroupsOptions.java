@@ -60,7 +60,11 @@ public final class AllGroupsOptions {
       if (!cluster().isGroupNamed()) {
         Overview all = Waits.join(ToolClient.of(client).overview(null));
         cluster().turnToOnlyGroup(all);
-        cluster().warnOfOthers(all.known());
+        if (all.known().isEmpty()) {
+          var unused = cluster().reportsBeforeChange(client); // Waits, or says why nobody answers.
+        } else {
+          cluster().checkOthers(all.known());
+        }
       }
       return null;
     }
@@ -77,13 +81,13 @@ public final class AllGroupsOptions {
   /** Returns whether the command is for all of these groups. */
   public boolean appliesTo(Set<GroupId> groups) {
     if (!isAsked && !cluster().isGroupNamed()) {
-      cluster().warnOfOthers(groups);
+      cluster().checkOthers(groups);
     }
     return isAsked();
   }
 
   /** Returns whether the operator has asked for all groups. */
-  boolean isAsked() {
+  public boolean isAsked() {
     if (isAsked && cluster().isGroupNamed()) {
       throw new ParameterException(
           command.commandLine(), "--group and --all-groups exclude each other");

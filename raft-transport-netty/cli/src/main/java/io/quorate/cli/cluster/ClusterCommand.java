@@ -192,29 +192,47 @@ public abstract class ClusterCommand implements Callable<Integer> {
     client.close();
   }
 
-  /** Returns the {@link #reports}, and warns if a change would leave out groups by default. */
+  /** Returns the {@link #reports}, after {@link #checkOthers}. */
   final List<ServerReport> reportsBeforeChange(RaftClient<Bytes, Bytes> client) {
     if (isGroupNamed()) {
       return reports(client);
     }
     // Both questions wait for a silent server at the same time, and only the reports may fail.
-    CompletableFuture<Set<GroupId>> groups = ToolClient.of(client)
-        .overview(null)
-        .<Set<GroupId>>thenApply(Overview::known)
-        .exceptionally(e -> Set.of());
+    CompletableFuture<Set<GroupId>> first = listGroups(client);
     List<ServerReport> reports = reports(client);
-    warnOfOthers(Waits.join(groups));
+    Set<GroupId> groups = Waits.join(first);
+    // A server listens before its groups have started.
+    checkOthers(groups.isEmpty() ? Waits.join(listGroups(client)) : groups);
     return reports;
   }
 
-  final void warnOfOthers(Set<GroupId> groups) {
+  private static CompletableFuture<Set<GroupId>> listGroups(RaftClient<Bytes, Bytes> client) {
+    return ToolClient.of(client)
+        .overview(null)
+        .<Set<GroupId>>thenApply(Overview::known)
+        .exceptionally(e -> Set.of());
+  }
+
+  /**
+   * Refuses to take group 0 by default if {@code --all-groups} could take more. A command without
+   * that option is always for one group, and only warns.
+   *
+   * @param groups all groups, or none if they cannot be listed
+   */
+  public final void checkOthers(Set<GroupId> groups) {
     List<GroupId> others =
         groups.stream().filter(other -> !other.equals(GroupId.FIRST)).toList();
-    if (!others.isEmpty()) {
-      output.warn("this command takes only group 0, and leaves out " + GroupFormat.describe(others)
-          + (spec.findOption("--all-groups") == null
-              ? ". Choose each group with --group N."
-              : ". Add --all-groups, or --group N."));
+    if (spec.findOption("--all-groups") == null) {
+      if (!others.isEmpty()) {
+        output.warn("this command takes only group 0, and leaves out "
+            + GroupFormat.describe(others) + ". Choose each group with --group N.");
+      }
+    } else if (!isGroupNamed() && (groups.isEmpty() || !others.isEmpty())) {
+      throw new UsageException((groups.isEmpty()
+              ? "the groups cannot be listed, so the default of group 0 may leave out others"
+              : "the default of group 0 leaves out " + GroupFormat.describe(others))
+          + ". Add --all-groups, or --group "
+          + (groups.size() == 1 ? others.get(0).value() : "N"));
     }
   }
 

@@ -19,22 +19,17 @@ import io.quorate.cli.directory.DirectoryCommand;
 import io.quorate.cli.status.MissingGroupReasons;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
-import io.quorate.model.HardState;
 import io.quorate.model.NodeId;
-import io.quorate.model.RecoveredLog;
 import io.quorate.transport.netty.RaftClient;
 import io.quorate.transport.netty.overview.Overview;
 import io.quorate.transport.netty.tool.ToolClient;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -47,7 +42,7 @@ import picocli.CommandLine.Parameters;
     name = "backup",
     description = {
       "Writes the state of a cluster to a file, or that of all groups to a directory.",
-      "Without a quorum, and with --data, the backup may lack acknowledged writes. A warning says so."
+      "A quorum confirms that it has all acknowledged writes, except with --without-quorum and --data."
     },
     subcommands = BackupVerifyCommand.class)
 public final class BackupCommand extends ClusterCommand {
@@ -59,8 +54,7 @@ public final class BackupCommand extends ClusterCommand {
       arity = "0..1",
       paramLabel = "FILE",
       parameterConsumer = ArgumentConverters.NewFile.class,
-      description =
-          "New file for the backup, or new directory for all groups. Repeat the command to complete a directory.")
+      description = "New file for the backup, or new directory for all groups.")
   private @Nullable Path file;
 
   @Option(
@@ -77,8 +71,15 @@ public final class BackupCommand extends ClusterCommand {
           + " The command then connects to no server.")
   private @Nullable Path data;
 
-  @Option(names = "--require-quorum", description = "Fail if no quorum confirms the backup.")
+  @Option(
+      names = "--require-quorum",
+      description = "Fail if no quorum confirms the backup. This is the default.")
   private boolean requiresQuorum;
+
+  @Option(
+      names = "--without-quorum",
+      description = "If there is no quorum, take the state of one server, which may lack writes.")
+  private boolean allowsNoQuorum;
 
   @Mixin
   private final AllGroupsOptions allGroups = new AllGroupsOptions();
@@ -86,11 +87,13 @@ public final class BackupCommand extends ClusterCommand {
   /** Whether a quorum confirms the backup of a single group. */
   private boolean isConfirmed = true;
 
-  private final KeptBackups kept = new KeptBackups();
-
   @Override
   public Integer call() throws Exception {
     Path target = file();
+    if (requiresQuorum && allowsNoQuorum) {
+      throw new ParameterException(
+          spec.commandLine(), "--require-quorum and --without-quorum exclude each other");
+    }
     if (data == null) {
       return super.call();
     }
@@ -117,7 +120,7 @@ public final class BackupCommand extends ClusterCommand {
 
   @Override
   public int run(RaftClient<Bytes, Bytes> client) throws IOException, InterruptedException {
-    OnlineBackup online = new OnlineBackup(server, requiresQuorum, timeout());
+    OnlineBackup online = new OnlineBackup(server, !allowsNoQuorum, timeout());
     Overview overview = allGroups.among(client);
     if (overview == null) {
       BackupWriter.requireNew(file());
@@ -143,33 +146,21 @@ public final class BackupCommand extends ClusterCommand {
     }
     GroupResults groupResults = new GroupResults();
     groupResults.addServers(overview, MissingGroupReasons.of(overview));
-    PartialBackupCheck.requireSameCluster(file(), cluster(), overview);
-    BackupSet set = BackupSet.begin(file(), cluster(), PartialBackupCheck.ONLINE, overview.known());
-    writeAll(set, group -> whyMissing(overview, group), groupResults, group -> {
+    BackupSet set = BackupSet.begin(file(), cluster(), "running servers", overview.known());
+    groupResults.addStored(overview);
+    writeAll(set, overview.groups().keySet(), groupResults, group -> {
       ToolClient.of(client).identities().requireVerified(group);
       try (RaftClient<Bytes, Bytes> ofGroup = ToolClient.forGroup(client, group, overview)) {
         List<ServerReport> reports = Objects.requireNonNull(overview.groups().get(group));
-        set.expect(group, true);
+
         var unused =
-            online.download(ofGroup, reports, set.fileOf(group), () -> set.expect(group, false));
+            online.download(ofGroup, reports, set.fileOf(group), () -> set.markUnconfirmed(group));
       }
     });
-    return print(set, groupResults, "Repeat the command to add the missing groups.");
+    return print(set, groupResults, "Repeat the command with a new directory.");
   }
 
-  /** Returns why no server can back up a group, or null if one runs it. */
-  private static @Nullable String whyMissing(Overview overview, GroupId group) {
-    if (overview.groups().containsKey(group)) {
-      return null;
-    }
-    NodeId holder = overview.stored().get(group);
-    return holder != null
-        ? GroupResults.whyStored(holder)
-        : "an earlier run has seen the group, but no server that answers has it."
-            + " If it was deleted, choose a new directory";
-  }
-
-  /** Returns the groups of a set whose backups no quorum has confirmed, in this run or earlier. */
+  /** Returns the groups of a set whose backups no quorum has confirmed. */
   static List<Long> warnOfUnconfirmed(BackupSet set, Output output) {
     List<GroupId> unconfirmed = set.groups().stream().filter(set::isUnconfirmed).toList();
     if (!unconfirmed.isEmpty()) {
@@ -189,8 +180,12 @@ public final class BackupCommand extends ClusterCommand {
   private int copy(StoppedServer stopped, Path target) throws IOException, InterruptedException {
     Set<GroupId> groups = stopped.log().groups();
     String warning = "the backup has only the newest intact snapshot of " + stopped.id();
-    String advice = " For its whole state, start " + stopped.id() + " and leave out --data.";
+    String advice =
+        " For its whole state, start " + stopped.id() + " and replace --data by --without-quorum.";
     String damage = damageOf(stopped);
+    if (damage != null && !groups.isEmpty() && !allGroups.isAsked()) {
+      checkOthers(Set.of()); // The damage may hide groups.
+    }
     if (groups.isEmpty() || !allGroups.appliesTo(groups)) {
       if (!groups.contains(group())) {
         stopped.requireWholeLog();
@@ -214,9 +209,9 @@ public final class BackupCommand extends ClusterCommand {
     if (damage != null) {
       groupResults.onGap("Groups may be missing, because " + damage);
     }
-    BackupSet set = BackupSet.begin(target, cluster(), sourceOf(stopped), groups);
-    writeAll(set, group -> null, groupResults, group -> {
-      set.expect(group, false);
+    BackupSet set = BackupSet.begin(target, cluster(), "the data of " + stopped.id(), groups);
+    writeAll(set, groups, groupResults, group -> {
+      set.markUnconfirmed(group);
       var unused = stopped.backup(group, set.fileOf(group));
     });
     output.warn(
@@ -226,7 +221,7 @@ public final class BackupCommand extends ClusterCommand {
         groupResults,
         damage == null
             ? "For groups without a snapshot, start " + stopped.id()
-                + ", and back up into a new directory without --data."
+                + ", and back up into a new directory with --without-quorum."
             : "Back up another server into a new directory, or restore this one with --partial.");
   }
 
@@ -240,54 +235,13 @@ public final class BackupCommand extends ClusterCommand {
     }
   }
 
-  /** Returns a text that differs for another data directory, and after the server has run. */
-  private static String sourceOf(StoppedServer stopped) {
-    long hash = 0;
-    for (GroupId group : stopped.log().groups()) {
-      RecoveredLog log = DirectoryCommand.log(stopped, group);
-      HardState state = log.hardState();
-      for (long part : List.of(
-          group.value(), log.lastIndex(), state.term(), state.diskId(), state.entryTime())) {
-        hash = 1_000_003 * hash + part;
-      }
-    }
-    return "the data of " + stopped.id() + " with the fingerprint " + Long.toHexString(hash);
-  }
-
-  /**
-   * Writes the backups of a set, except those that an earlier run has written.
-   *
-   * @param whyMissing returns why the source lacks a group, or null if it has the group
-   */
+  /** Writes the backups of these groups, and completes the set if no group has failed. */
   private void writeAll(
-      BackupSet set,
-      Function<GroupId, @Nullable String> whyMissing,
-      GroupResults groupResults,
-      GroupRunner.Task write)
+      BackupSet set, Set<GroupId> groups, GroupResults groupResults, GroupRunner.Task write)
       throws IOException, InterruptedException {
-    List<GroupId> missing = new ArrayList<>();
-    for (GroupId group : set.groups()) {
-      String why = whyMissing.apply(group);
-      if (requiresQuorum && set.isUnconfirmed(group)) {
-        groupResults.onFailed(
-            group, "an earlier run took its backup without a quorum. Delete that file");
-      } else if (Files.exists(set.fileOf(group))) {
-        try {
-          var unused = set.verify(group);
-          kept.add(group, set.fileOf(group));
-          groupResults.onUnchanged(group);
-        } catch (IOException e) {
-          groupResults.onFailed(group, Output.reasonOf(e) + ". Delete this file");
-        }
-      } else if (why != null) {
-        groupResults.onFailed(group, why);
-      } else {
-        missing.add(group);
-      }
-    }
     allGroups
         .runner(8)
-        .run(missing, write, groupResults, output.progress("Backing up", missing.size()));
+        .run(groups, write, groupResults, output.progress("Backing up", groups.size()));
     if (groupResults.isSuccess()) {
       set.complete();
     }
@@ -301,17 +255,11 @@ public final class BackupCommand extends ClusterCommand {
   }
 
   private int print(BackupSet set, GroupResults groupResults, String advice) {
-    Map<String, Object> further = new LinkedHashMap<>();
-    further.put("unconfirmed", warnOfUnconfirmed(set, output));
-    String oldestKept = kept.warn(output);
-    if (oldestKept != null) {
-      further.put("oldestKept", oldestKept);
-    }
     return groupResults.print(
         output,
-        further,
+        Map.of("unconfirmed", warnOfUnconfirmed(set, output)),
         "Backed up",
-        "Kept from an earlier run",
+        "Unchanged",
         groupResults.isSuccess()
             ? set.directory() + " contains all groups."
             : set.directory() + " is incomplete. " + advice);

@@ -49,7 +49,7 @@ record OnlineBackup(@Nullable NodeId server, boolean requiresQuorum, Duration ti
         if (e.getCause() instanceof RaftException && !hasLeader(reports) && !mayElect(reports)) {
           throw new IllegalStateException(
               "no quorum of the voters answers, so none can confirm the backup. Run \"quorate"
-                  + " status\", or leave out --require-quorum for a backup that may lack writes",
+                  + " status\", or add --without-quorum for a backup that may lack writes",
               e);
         }
         // The quorum may have been lost just now.
