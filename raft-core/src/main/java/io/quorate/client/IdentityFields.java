@@ -32,12 +32,6 @@ public final class IdentityFields {
   /** The identities of the groups in an {@link OverviewPage}, each after its group. */
   private static final int LISTED = ClientFieldNumbers.LISTED_IDENTITIES;
 
-  /** In a refusal, the {@link FormerMembership} under the expected identity. */
-  private static final int FORMER = ClientFieldNumbers.FORMER_MEMBERSHIP;
-
-  /** In a refusal, the id of a server that does not run the group. */
-  private static final int WITHOUT_GROUP = ClientFieldNumbers.SERVER_WITHOUT_GROUP;
-
   /** An expected identity and its group. */
   static final int DEMANDED = ClientFieldNumbers.DEMANDED_IDENTITY;
 
@@ -121,36 +115,6 @@ public final class IdentityFields {
   public static @Nullable GroupIdentity namedIn(ClientResponse response) {
     Bytes named = response.fields().get(IDENTITY);
     return named == null ? null : new GroupIdentity(named);
-  }
-
-  /** Returns the refusal of a server that has had the expected identity. */
-  public static ClientResponse stating(FormerMembership former, ClientResponse refusal) {
-    return refusal.withField(FORMER, former.toBytes());
-  }
-
-  /**
-   * Returns the former membership that a refusal states, or null.
-   *
-   * @throws IllegalArgumentException if the field is damaged
-   */
-  public static @Nullable FormerMembership statedIn(ClientResponse response) {
-    Bytes stated = response.fields().get(FORMER);
-    return stated == null ? null : FormerMembership.fromBytes(stated);
-  }
-
-  /** Returns the refusal of a server that does not run the group. */
-  public static ClientResponse withoutGroup(NodeId self, ClientResponse refusal) {
-    return refusal.withField(WITHOUT_GROUP, new WireWriter().putNode(self).toBytes());
-  }
-
-  /**
-   * Returns the server if it says that it does not run the group, or else null.
-   *
-   * @throws IllegalArgumentException if the field is damaged
-   */
-  public static @Nullable NodeId serverWithoutGroup(ClientResponse response) {
-    Bytes server = response.fields().get(WITHOUT_GROUP);
-    return server == null ? null : new WireReader(server, "the id of a server").getNode();
   }
 
   /** Returns a page with the identities of its groups. */

@@ -208,7 +208,6 @@ final class NodeResources {
     server.disconnect(group, this);
     parts.node.loop().close(Duration.ZERO);
     parts.node.loop().whenEnded(() -> {
-      server.clients().onEnded(parts.node.core());
       parts.memory.end();
       parts.node.applier().close(Duration.ZERO);
       parts.snapshots.close(capturesEnded, transfersEnded);

@@ -4,7 +4,7 @@ package io.quorate.wire;
 /**
  * The numbers of all {@link Fields} in the requests of clients and in their responses. Both share
  * one range, so that a number has one meaning. A released number never changes and is never used
- * again, such as 23 and 42. Each comment names the class that has the format.
+ * again, such as 23, 32, 33 and 42. Each comment names the class that has the format.
  */
 public final class ClientFieldNumbers {
   // RequestFlag, in requests
@@ -18,8 +18,6 @@ public final class ClientFieldNumbers {
 
   // IdentityFields, in responses
   public static final int LISTED_IDENTITIES = 31;
-  public static final int FORMER_MEMBERSHIP = 32;
-  public static final int SERVER_WITHOUT_GROUP = 33;
 
   // PendingChange, in responses
   public static final int PENDING_CHANGES = 36;

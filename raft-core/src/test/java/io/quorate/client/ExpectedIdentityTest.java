@@ -8,10 +8,7 @@ import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.ExpectedIdentity.Origin;
 import io.quorate.model.ClusterNumber;
 import io.quorate.model.GroupId;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -21,15 +18,13 @@ class ExpectedIdentityTest {
   private static final GroupIdentity OLD = GroupIdentity.of(GroupId.FIRST, new ClusterNumber(1, 2));
   private static final GroupIdentity TWIN =
       GroupIdentity.of(GroupId.FIRST, new ClusterNumber(1, 3));
-  private static final GroupIdentity THIRD =
-      GroupIdentity.of(new GroupId(1), new ClusterNumber(1, 3));
+
   private static final GroupIdentity NONE = GroupIdentity.NONE_YET;
-  private static final Map<String, GroupIdentity> MAJORITY = Map.of("a", TWIN, "b", TWIN);
+
   private static final ClientResponse DONE = ClientResponse.of(Outcome.DONE, "");
 
-  private final Set<String> loopback = new HashSet<>();
   private final ExpectedIdentity<String> expected =
-      new ExpectedIdentity<>(List.of("a", "a", "b", "c"), loopback::contains, 30);
+      new ExpectedIdentity<>(List.of("a", "a", "b", "c"));
 
   private ClientRequest request(String address, ClientRequest.Action action) {
     return ClientRequest.fromBytes(new ClientRequest(
@@ -46,10 +41,6 @@ class ExpectedIdentityTest {
         address,
         request(address, new ClientRequest.Status()),
         server == null ? DONE : IdentityFields.naming(server, DONE));
-  }
-
-  private boolean adopts(Map<String, GroupIdentity> strangers, long time) {
-    return expected.onSurvey(strangers, false, time, time);
   }
 
   @Test
@@ -73,56 +64,21 @@ class ExpectedIdentityTest {
   }
 
   @Test
-  void needsAMajorityOfTheGivenAddressesAndNoLeader() {
-    loopback.addAll(List.of("a", "b", "c", "member"));
+  @DisplayName("the first identity stays, even if all addresses name another one (U16)")
+  void keepsTheFirstIdentity() {
     status("a", OLD);
-    assertThat(adopts(Map.of("a", TWIN, "b", THIRD, "member", TWIN), 0)).isFalse();
-    assertThat(adopts(Map.of("a", NONE, "b", NONE), 0)).isFalse();
-    assertThat(expected.onSurvey(MAJORITY, true, 0, 0)).isFalse();
-    assertThat(adopts(MAJORITY, 0)).isTrue();
-    assertThat(acts("c", OLD)).isFalse();
-  }
-
-  @Test
-  @DisplayName("other addresses than loopback must agree for longer than the cache (U16)")
-  void otherAddressesMustAgreeForLongerThanTheCacheWithoutABreak() {
-    loopback.add("a");
-    status("a", OLD);
-    assertThat(adopts(MAJORITY, 0)).isFalse();
-    assertThat(expected.onSurvey(MAJORITY, true, 20, 20)).isFalse();
-    assertThat(adopts(MAJORITY, 40)).isFalse();
-    assertThat(adopts(Map.of("a", THIRD, "b", THIRD), 80)).isFalse();
-    assertThat(adopts(MAJORITY, 120)).isFalse();
-    assertThat(expected.onSurvey(MAJORITY, false, 150, 999))
-        .as("the answers are old")
-        .isFalse();
-    assertThat(adopts(MAJORITY, 1000)).isTrue();
-  }
-
-  @Test
-  void anAbstentionOfAnotherAddressThanLoopbackMustOutlastTheCache() {
-    loopback.add("a");
-    status("a", OLD);
-    assertThat(expected.onSurvey(Map.of("a", TWIN), 1, false, 0, 0)).isFalse();
-    assertThat(expected.onSurvey(Map.of("a", TWIN), 1, false, 40, 40)).isTrue();
-  }
-
-  @Test
-  void followsItsVotersUnlessThereIsALeaderOrTheIdentityIsFixed() {
-    status("a", OLD);
-    assertThat(expected.onCreatedAgain(TWIN, true)).isFalse();
-    assertThat(expected.onCreatedAgain(TWIN, false)).isTrue();
-    expected.fix();
-    assertThat(expected.onCreatedAgain(THIRD, false)).isFalse();
-    assertThat(expected.identity()).isEqualTo(TWIN);
+    for (String address : List.of("a", "b", "c")) {
+      assertThat(status(address, TWIN)).isEqualTo(Origin.STRANGER);
+      assertThat(acts(address, TWIN)).isFalse();
+    }
+    assertThat(status("b", OLD)).isEqualTo(Origin.OWN);
   }
 
   @Test
   void aDemandedIdentityStays() {
-    loopback.addAll(List.of("a", "b"));
+
     expected.demand(GroupIdentity.parse(OLD.toString()), GroupId.FIRST);
     assertThat(status("a", TWIN)).isEqualTo(Origin.STRANGER);
-    assertThat(adopts(MAJORITY, 0)).isFalse();
     assertThat(acts("a", OLD)).isTrue();
 
     ClientRequest request = request("a", new ClientRequest.Status());

@@ -42,7 +42,7 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
 
   private final ServedNode<C, R> served;
   private final Workers workers;
-  private final FormerMemberships former;
+
   private final Workers.Worker<Runnable> worker;
   private final ApplicationRequests<C, R> application;
 
@@ -61,8 +61,7 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
    */
   private @Nullable ClientResponse report;
 
-  ClientRequestHandler(ServedNode<C, R> served, Workers workers, FormerMemberships former) {
-    this.former = former;
+  ClientRequestHandler(ServedNode<C, R> served, Workers workers) {
     this.served = served;
     this.workers = workers;
     this.worker = workers.worker("clients");
@@ -119,7 +118,7 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
     } else if (IdentityFields.admits(request, own)) {
       carryOut(request, role, response -> responder.accept(IdentityFields.naming(own, response)));
     } else {
-      responder.accept(former.addTo(IdentityFields.refusal(served.api().id(), own), request));
+      responder.accept(IdentityFields.refusal(served.api().id(), own));
     }
   }
 

@@ -12,7 +12,6 @@ import io.quorate.message.ExtensionMessage;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
-import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.ClientRole;
 import io.quorate.text.Failures;
@@ -39,7 +38,6 @@ public final class ClientRequestRouter {
   private final Predicate<SpreadLeaders> spreadLeaders;
   private final Supplier<Set<GroupId>> logs;
   private final NavigableMap<GroupId, ServedNode<?, ?>> nodes = new ConcurrentSkipListMap<>();
-  private final FormerMemberships former = new FormerMemberships();
 
   /** Null until it is needed. Guarded by this. */
   private @Nullable GroupLister lister;
@@ -108,15 +106,6 @@ public final class ClientRequestRouter {
     ClientRequestHandler<?, ?> requests = used.remove(group);
     if (requests != null) {
       requests.close();
-    }
-  }
-
-  /** Remembers the identity of a node whose loop has ended. */
-  public void onEnded(CoreHandle core) {
-    try {
-      former.remember(core.id(), core.view());
-    } catch (RuntimeException | OutOfMemoryError e) {
-      // The node must close even with a failed core. Its clients then follow as after a restore.
     }
   }
 
@@ -216,7 +205,7 @@ public final class ClientRequestRouter {
           self + " does not run group " + request.group().value()
               + (others.isEmpty() ? "" : ", but for example " + others)
               + adviceFor(request.group(), others));
-      answer.accept(IdentityFields.withoutGroup(self, refusal));
+      answer.accept(refusal);
     }
   }
 
@@ -292,7 +281,7 @@ public final class ClientRequestRouter {
 
   private @Nullable ClientRequestHandler<?, ?> requestsOf(GroupId group) {
     ServedNode<?, ?> node = nodes.get(group);
-    return node == null ? null : new ClientRequestHandler<>(node, workers, former);
+    return node == null ? null : new ClientRequestHandler<>(node, workers);
   }
 
   private ClientResponse spreadLeaders(SpreadLeaders request, ClientRole role) {

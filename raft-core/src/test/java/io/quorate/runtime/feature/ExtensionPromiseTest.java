@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientResponse;
-import io.quorate.client.FormerMembership;
 import io.quorate.client.GroupIdentity;
 import io.quorate.client.IdempotencyKeyField;
 import io.quorate.client.IdentityFields;
@@ -151,12 +150,13 @@ class ExtensionPromiseTest {
         GroupId.FIRST, 2_000, new ClientRequest.Status(), IdentityFields.expecting(identity));
     note("request that expects an identity", request.toBytes());
 
-    var former = new FormerMembership(identity, A, List.of(A, B), List.of(B));
-    ClientResponse refusal =
-        IdentityFields.naming(identity, ClientResponse.of(ClientResponse.Outcome.TRY_AGAIN, ""));
-    Bytes bytes =
-        IdentityFields.withoutGroup(A, IdentityFields.stating(former, refusal)).toBytes();
-    assertThat(IdentityFields.statedIn(ClientResponse.fromBytes(bytes))).isEqualTo(former);
+    // Preview 9 adds two fields, which a client must skip.
+    Bytes bytes = Bytes.wrap(
+        HexFormat.of()
+            .parseHex(
+                "ff000000030000001e0000001012121212121212121212121212121212000000200000002800"
+                    + "00001012121212121212121212121212121212000161000000020001610001620000000100016200000021000000030001610200000000000000000000000000000000"));
+    assertThat(IdentityFields.namedIn(ClientResponse.fromBytes(bytes))).isEqualTo(identity);
     note("refusal with all fields about identities", bytes);
   }
 

@@ -77,7 +77,6 @@ class SettingsPageTest {
     List<String> settings = Stream.of(builder.getClass().getMethods())
         .filter(method -> method.getReturnType() == builder.getClass())
         .map(Method::getName)
-        .filter(name -> !name.equals("keepIdentity")) // Reflection cannot see its @Internal.
         .distinct()
         .toList();
     assertThat(rows.keySet()).isSubsetOf(settings);

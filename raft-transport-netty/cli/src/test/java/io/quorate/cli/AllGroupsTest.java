@@ -217,12 +217,7 @@ class AllGroupsTest {
         servers.start(id, List.of(0L, 1L), node -> node.bootstrap(servers.seeds()));
       }
       Steady.elect(List.of(servers.node("n1", 0)));
-      for (String command : List.of(
-          "member priority n1 1",
-          "transfer n1",
-          "member demote n2",
-          "member promote n2",
-          "member remove n2")) {
+      for (String command : List.of("member priority n1 1", "transfer n1", "member remove n2")) {
         Run run = servers.run(command.split(" "));
         assertThat(run.err()).as(command).containsOnlyOnce("leaves out group 1");
         assertThat(run.code()).as("%s: %s", command, run).isEqualTo(2);

@@ -4,11 +4,14 @@ package io.quorate.spring;
 import io.quorate.Health;
 import io.quorate.RaftServer;
 import io.quorate.model.Finding;
+import io.quorate.structures.AtomicCounter;
 import io.quorate.structures.ConnectionState;
 import io.quorate.structures.Structures;
+import io.quorate.text.Failures;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /** The answer of the health indicator, for both lines of Boot. */
@@ -34,20 +37,33 @@ record HealthReport(String status, Map<String, Object> details) {
     return health.ready() ? "UP" : "OUT_OF_SERVICE";
   }
 
-  /** Follows the connection until the structures close, so that no probe waits for the cluster. */
+  /**
+   * Follows the connection until the structures close, so that no probe waits for the cluster.
+   * While it is down, one read at a time finds the reason, such as another cluster's identity.
+   */
   static Supplier<HealthReport> ofClient(Structures structures, StarterSettings settings) {
     AtomicBoolean isConnected = new AtomicBoolean();
-    var unused = structures.addConnectionListener(
-        state -> isConnected.set(state == ConnectionState.CONNECTED));
-    return () -> isConnected.get()
-        ? new HealthReport("UP", Map.of("servers", settings.servers))
-        : new HealthReport(
-            "OUT_OF_SERVICE",
-            Map.of(
-                "servers",
-                settings.servers,
-                "waitsFor",
-                "an answer of the servers, which need a quorum and " + StarterSettings.CLIENTS
-                    + "=true"));
+    AtomicBoolean isAsking = new AtomicBoolean();
+    AtomicReference<String> reason = new AtomicReference<>("");
+    AtomicCounter any = structures.counter("-");
+    var unused = structures.addConnectionListener(state -> {
+      reason.set("");
+      isConnected.set(state == ConnectionState.CONNECTED);
+    });
+    return () -> {
+      if (isConnected.get()) {
+        return new HealthReport("UP", Map.of("servers", settings.servers));
+      }
+      if (!isAsking.getAndSet(true)) {
+        var unusedToo = any.getAsync().whenComplete((value, failure) -> {
+          reason.set(failure == null ? "" : ". " + Failures.describe(failure));
+          isAsking.set(false);
+        });
+      }
+      String waitsFor = "an answer of the servers, which need a quorum and "
+          + StarterSettings.CLIENTS + "=true" + reason.get();
+      return new HealthReport(
+          "OUT_OF_SERVICE", Map.of("servers", settings.servers, "waitsFor", waitsFor));
+    };
   }
 }

@@ -135,6 +135,25 @@ class ClientModeTest {
 
   @Test
   @Tag("slow")
+  void theHealthOfAClientNamesServersThatHaveLostTheirVolumes(@TempDir Path empty)
+      throws IOException {
+    var server = fleet.server(List.of());
+    var client =
+        fleet.client(List.of(), "quorate.structures.lease=1s", "quorate.request-timeout=2s");
+    Await.until(() -> health(client).startsWith("UP"));
+    server.close();
+
+    server = fleet.server(List.of(), "quorate.data-directory=" + empty);
+    Await.until(
+        () -> health(client).matches("(?s)OUT_OF_SERVICE.*is \\w{32}, not \\w{32}.*volumes.*"));
+    server.close();
+
+    fleet.server(List.of());
+    Await.until(() -> health(client).startsWith("UP"));
+  }
+
+  @Test
+  @Tag("slow")
   void aServerRefusesClientsByDefault() throws IOException {
     fleet.server(List.of(), "quorate.structures.clients=");
     var client = fleet.client(List.of(), "spring.application.name=");

@@ -36,7 +36,6 @@ import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;
 import io.quorate.model.GroupId;
-import io.quorate.model.Internal;
 import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
 import io.quorate.session.KeyedCommand;
@@ -531,8 +530,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
     private GroupId group = GroupId.FIRST;
     private Duration timeout = Duration.ofSeconds(10);
     private @Nullable GroupIdentity identity;
-    private boolean keepsIdentity;
-    private boolean followSmallerRestore;
+
     private boolean onlyGivenServers;
     private boolean retries = true;
     private @Nullable Duration hedgeAfter;
@@ -585,61 +583,16 @@ public final class RaftClient<C, R> implements AutoCloseable {
     /**
      * Names the identity of the group, which {@code quorate status} and
      * {@link io.quorate.StatePosition#cluster} show. The client then uses only servers that name
-     * this identity, and does not follow a restore. While it finds no such server, its requests
-     * fail at their timeouts.
+     * this identity. While it finds no such server, its requests fail at their timeouts.
      *
      * <p>By default, the client learns the identity from the first given address that names one. It
-     * adopts another one if its group has no leader and most given addresses agree on the other
-     * one. Unless these are {@code localhost} or loopback IP addresses, that must first last for
-     * the time of the JVM's DNS cache and 5 s. If the JVM caches for ever, names never count. A
-     * server that was no voter abstains if it answers that it does not run the group, as long as
-     * the remaining addresses are not fewer than the voters. A silent address never abstains.
-     *
-     * <p>The client adopts at once if its group has no leader, and a majority of the voters answer
-     * that they have replaced the old identity with the same new one. So it follows a group that is
-     * created again on running servers. A server remembers the last 4,096 identities that it has
-     * closed, until it restarts.
-     *
-     * <p>A learned identity leaves these gaps:
-     *
-     * <ul>
-     *   <li>A given address already leads to another cluster when the client starts.
-     *   <li>Most given addresses lead to another cluster for that time, while the client finds no
-     *       leader of its own. With a single given address, that address decides alone.
-     * </ul>
-     *
-     * <p>The time of the DNS cache is the sum of {@code networkaddress.cache.ttl} and
-     * {@code networkaddress.cache.stale.ttl}.
+     * keeps that identity until it is closed, and resumes when its cluster returns. So build a new
+     * client after a restore, or after its group was created again.
      *
      * @throws IllegalArgumentException if the text is not 32 hexadecimal digits
      */
     public Builder<C, R> identity(String identity) {
       this.identity = GroupIdentity.parse(UserInput.strip(requireNonNull(identity, "identity")));
-      return this;
-    }
-
-    /**
-     * Sets whether the client follows a cluster that is restored onto half of the addresses in
-     * {@link #servers} or fewer. The default is false. With true, it also adopts an identity if no
-     * server of its old cluster answers, and no given address names a third identity. The wait for
-     * the DNS cache stays, and a named {@link #identity} never changes.
-     *
-     * <p>While your cluster is unreachable, a single address that leads to another cluster of the
-     * same name then moves the client there.
-     */
-    public Builder<C, R> followSmallerRestore(boolean follows) {
-      followSmallerRestore = follows;
-      return this;
-    }
-
-    /**
-     * Lets the client keep the first identity that it learns.
-     *
-     * @hidden
-     */
-    @Internal
-    public Builder<C, R> keepIdentity() {
-      keepsIdentity = true;
       return this;
     }
 
@@ -774,8 +727,6 @@ public final class RaftClient<C, R> implements AutoCloseable {
             servers,
             group,
             identity,
-            keepsIdentity,
-            followSmallerRestore,
             onlyGivenServers,
             results instanceof ExpectedMachine<?> machine ? machine : null);
         RunningClient client = Libraries.PRESENT.start(

@@ -326,7 +326,7 @@ public abstract class ClusterCommand implements Callable<Integer> {
   }
 
   private <C, R> RaftClient.Builder<C, R> aim(RaftClient.Builder<C, R> builder) {
-    return builder.servers(addresses).keepIdentity().group(group).timeout(timeout());
+    return builder.servers(addresses).group(group).timeout(timeout());
   }
 
   private RaftClient.Builder<Bytes, Bytes> builder() {

@@ -62,10 +62,7 @@ final class CallDispatcher {
       new ClientSession<>(SessionLimits.CLIENTS, new SessionOwner());
 
   private final OpenCalls open = new OpenCalls();
-  private LastWrite lastWrite = new LastWrite();
-
-  /** Number of times that the client had adopted another cluster before that write. */
-  private int adoptions;
+  private final LastWrite lastWrite = new LastWrite();
 
   // The times of the last result of a command, and of the last second attempt of one.
   private long resultAt = System.nanoTime() - MOVING_NANOS;
@@ -198,7 +195,7 @@ final class CallDispatcher {
     if (!open.contains(call)) {
       return; // Its deadline has passed.
     }
-    forgetWritesToFormerCluster();
+
     sender.askForMembersIfDue(now);
     NodeAddress server;
     if (hedging != null && call instanceof QueryCall<?> && call.attempts() == 0) {
@@ -494,14 +491,6 @@ final class CallDispatcher {
         && query.future.isCompletedExceptionally()
         && query.mayMissOwnWrite()) {
       checkLastWrite(System.nanoTime());
-    }
-  }
-
-  private void forgetWritesToFormerCluster() {
-    if (adoptions != sender.guard().adoptions()) {
-      lastWrite = new LastWrite();
-      open.select(QueryCall.class::isInstance).forEach(call -> ((QueryCall<?>) call).ownWrite = 0);
-      adoptions = sender.guard().adoptions();
     }
   }
 

@@ -89,17 +89,8 @@ final class RequestSender {
   private final Prober prober = this::probeOn;
   private final RouteFinder routeFinder;
 
-  /** Number of the guard's adoptions after which this sender has forgotten the members. */
-  private int adoptions;
-
   /** Links with requests that were not flushed yet. */
   private final Queue<ClientLink> toFlush = new ArrayDeque<>();
-
-  /**
-   * No call has caused the present probes. They must not lead to another identity, because the
-   * client's own cluster may be back before the next call.
-   */
-  private boolean isIdle;
 
   private boolean isFlushPlanned;
 
@@ -122,10 +113,7 @@ final class RequestSender {
   }
 
   MemberTracker newMemberTracker() {
-    return new MemberTracker(servers, routeFinder, (link, receiver) -> {
-      isIdle = true;
-      probeOn(link, receiver);
-    });
+    return new MemberTracker(servers, routeFinder, this::probeOn);
   }
 
   ClientServers servers() {
@@ -189,7 +177,7 @@ final class RequestSender {
     Request request = new Request(
         link, new ClientRequest(about, millis, action, sent), kind, now, limit, handler);
     request.withoutIdentity = isChecked && !guard.expected().identity().isKnown() ? own : null;
-    isIdle &= kind == Kind.PROBE;
+
     link.send(request);
     if (!toFlush.contains(link)) {
       toFlush.add(link);
@@ -209,13 +197,6 @@ final class RequestSender {
   }
 
   void askForMembersIfDue(long now) {
-    if (adoptions != guard.adoptions()) {
-      adoptions = guard.adoptions();
-      if (!guard.hasSameServers()) {
-        servers.reset();
-      }
-      askMembersAt = now;
-    }
     if (now - askMembersAt >= 0) {
       askMembersAt = now + MEMBERS_NANOS;
       NodeAddress server = servers.current();
@@ -265,7 +246,6 @@ final class RequestSender {
       try {
         if (response != null && response.outcome() == Outcome.DONE && !isFromNewServer(response)) {
           report = StatusFormat.read(response.content());
-          guard.onStatus(report.status());
         }
         RaftStatus status = report == null ? null : report.status();
         // An operator asks about all groups on one connection, also if the server lacks this one.
@@ -396,9 +376,7 @@ final class RequestSender {
           new RequestFailedException(delivery, guard.describe(server, response));
       if (origin == Origin.STRANGER) {
         routeFinder.onStranger(server);
-        if (!isIdle) {
-          guard.surveyIfDue(servers, prober, now);
-        }
+        guard.keepOnly(servers);
       }
       end(null, failure);
       if (origin != Origin.OWN) {

@@ -151,7 +151,7 @@ public final class RunningClient {
 
   private RunningClient(RunningClient owner, GroupId group, List<NodeAddress> given) {
     this.owner = owner;
-    destination = new TargetGroup(given, group, null, true, false, true, null);
+    destination = new TargetGroup(given, group, null, true, null);
     identities = owner.identities;
     watches = owner.watches;
     maxBytes = owner.maxBytes;
@@ -160,6 +160,7 @@ public final class RunningClient {
     network = owner.network;
     timer = new LoopTimer(network.loop());
     IdentityGuard guard = destination.newGuard(timer);
+    guard.beginComparing();
     OverviewServers.teach(guard.expected(), identities, group);
     sender = new RequestSender(
         network.loop(), group, owner.sender.servers().only(given), guard, ATTEMPT);
@@ -387,7 +388,10 @@ public final class RunningClient {
   /** Returns the identities after each given address has had the chance to name its own. */
   public CompletableFuture<ListedIdentities> compareGiven(long deadline) {
     CompletableFuture<ListedIdentities> result = new CompletableFuture<>();
-    network.loop().execute(() -> overviewServers(deadline).compareGiven(timer, result));
+    network.loop().execute(() -> {
+      sender.guard().beginComparing();
+      overviewServers(deadline).compareGiven(timer, result);
+    });
     return result;
   }
 

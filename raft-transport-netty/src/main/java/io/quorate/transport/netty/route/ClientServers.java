@@ -204,16 +204,6 @@ public final class ClientServers {
     }
   }
 
-  /** Forgets the members, because the client has adopted another cluster. */
-  public void reset() {
-    known = given;
-    current = 0;
-    members = List.of();
-    failures.clear();
-    found.clear();
-    contacts.reset();
-  }
-
   /** Notes that a server has answered. */
   public void onAnswered(NodeAddress address) {
     failures.remove(address);

@@ -62,10 +62,4 @@ final class Contacts {
     usable.retainAll(known);
     down.retainAll(known);
   }
-
-  void reset() {
-    usable.retainAll(given);
-    down.clear();
-    fallbacks.reset();
-  }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.route;
 
+import io.netty.util.NetUtil;
 import io.quorate.client.ClientAddress;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
@@ -35,8 +36,7 @@ final class FallbackAddresses {
       String ofClients = ClientAddress.of(configuration.member(id));
       if (AddressChecks.isValid(ofClients) && AddressChecks.isValid(ofServers)) {
         NodeAddress address = NodeAddress.of(ofClients);
-        if (DnsCache.affects(address)
-            && address.host().equals(NodeAddress.of(ofServers).host())) {
+        if (isName(address) && address.host().equals(NodeAddress.of(ofServers).host())) {
           named.put(address, id);
         }
       }
@@ -96,9 +96,9 @@ final class FallbackAddresses {
     return detour == null ? Stream.of(address) : Stream.of(detour, address);
   }
 
-  void reset() {
-    named.clear();
-    hosts.clear();
-    open.clear();
+  /** Returns whether the host is a name that can get another IP address. */
+  private static boolean isName(NodeAddress address) {
+    return NetUtil.createByteArrayFromIpAddressString(address.host()) == null
+        && !address.host().equalsIgnoreCase("localhost");
   }
 }

@@ -17,7 +17,7 @@ public final class MachineGuard {
   private final @Nullable ExpectedMachine<?> expected;
   private final ClientResponse mismatch;
 
-  /** The client's present cluster has answered a query of the expected state machine. */
+  /** The client's cluster has answered a query of the expected state machine. */
   private boolean isConfirmed;
 
   MachineGuard(@Nullable ExpectedMachine<?> expected, GroupId group) {
@@ -51,9 +51,5 @@ public final class MachineGuard {
   /** Returns whether a result of {@link #onResponse} comes from another state machine. */
   public boolean isMismatch(ClientResponse response) {
     return response.content().equals(mismatch.content());
-  }
-
-  void onAdopted() {
-    isConfirmed = false;
   }
 }

@@ -15,8 +15,6 @@ import org.jspecify.annotations.Nullable;
  * What the application has said about the group that a client must reach.
  *
  * @param identity the only identity to accept, or null if the client learns it
- * @param keepsIdentity whether the client never adopts another identity than the first
- * @param followsSmallerRestore whether a minority of the given addresses can name the next identity
  * @param isRestricted whether the client uses only the given addresses
  * @param machine the only state machine that may get commands, or null for any
  */
@@ -24,8 +22,7 @@ public record TargetGroup(
     List<NodeAddress> given,
     GroupId group,
     @Nullable GroupIdentity identity,
-    boolean keepsIdentity,
-    boolean followsSmallerRestore,
+
     boolean isRestricted,
     @Nullable ExpectedMachine<?> machine) {
   public TargetGroup {
@@ -39,14 +36,9 @@ public record TargetGroup(
   }
 
   public IdentityGuard newGuard(LoopTimer timer) {
-    IdentityGuard guard =
-        new IdentityGuard(given, group, timer, DnsCache.ofThisJvm().nanos(given), machine);
+    IdentityGuard guard = new IdentityGuard(given, group, timer, machine);
     if (identity != null) {
       guard.expected().demand(identity, group);
-    } else if (keepsIdentity) {
-      guard.expected().fix();
-    } else if (followsSmallerRestore) {
-      guard.followSmallerRestore();
     }
     return guard;
   }

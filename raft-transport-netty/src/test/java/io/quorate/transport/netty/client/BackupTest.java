@@ -152,8 +152,9 @@ class BackupTest {
         assertThat(state(id)).isEqualTo(expected);
       }
 
-      // The old client continues its session.
-      assertThat(client.propose(5L).join().result()).isEqualTo(expected.commands + 1);
+      try (RaftClient<Long, Long> restarted = client()) {
+        assertThat(restarted.propose(5L).join().result()).isEqualTo(expected.commands + 1);
+      }
       assertThat(node(A).status().term()).isGreaterThan(backup.last().term() + 1000);
     }
   }

@@ -18,11 +18,11 @@ import io.quorate.transport.netty.loopback.LoopbackPorts;
 import io.quorate.transport.netty.settings.NameResolver;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
@@ -91,11 +91,10 @@ class ChangingAddressesTest {
         .start());
   }
 
-  private UntimedClient client(List<String> given, Duration dnsCache) {
+  private UntimedClient client(List<String> given) {
     return new UntimedClient(
         given.stream().map(this::nameOf).toList(),
-        Untimed.settings("cluster", settings -> settings.nameResolver = resolver(cache)),
-        dnsCache);
+        Untimed.settings("cluster", settings -> settings.nameResolver = resolver(cache)));
   }
 
   @Test
@@ -105,7 +104,7 @@ class ChangingAddressesTest {
       start(id, "127.0.0.1" + IDS.indexOf(id), IDS);
     }
     own.values().forEach(node -> node.propose("ready").join());
-    try (UntimedClient client = client(IDS, Untimed.NEVER)) {
+    try (UntimedClient client = client(IDS)) {
       for (String id : IDS) {
         assertThat(client.propose("x").join().result()).isEqualTo("own");
         requireNonNull(own.get(id)).close();
@@ -125,22 +124,19 @@ class ChangingAddressesTest {
 
   @Test
   @Tag("slow")
-  void adoptsAnotherClusterAtANameOnlyAfterTheTimeOfTheCache() throws IOException {
+  void waitsWhileItsNameLeadsToAnotherCluster() throws IOException {
     List<String> only = List.of("a");
     start("a", "127.0.0.10", only);
-    try (UntimedClient cached = client(only, Untimed.NEVER);
-        UntimedClient expired = client(only, Duration.ofMillis(100))) {
-      cached.propose("x").join();
-      expired.propose("x").join();
+    try (UntimedClient client = client(only)) {
+      client.propose("x").join();
       Steady.close(own.values());
-      for (UntimedClient client : List.of(cached, expired)) {
-        Await.until(
-            () -> client.<Boolean>ask(servers -> !servers.link(nameOf("a")).isConnected()));
-      }
+      Await.until(
+          () -> client.<Boolean>ask(servers -> !servers.link(nameOf("a")).isConnected()));
       startTwin("127.0.0.10");
 
-      var waiting = cached.propose("x");
-      assertThat(expired.propose("x").join().result()).isEqualTo("twin");
+      var waiting = client.propose("x");
+      Await.until(() -> client.<Boolean>ask(
+          any -> client.sender.guard().describeStrangerBesides(Set.of()) != null));
       assertThat(waiting).isNotDone();
 
       start("a", "127.0.0.20", only);

@@ -70,7 +70,6 @@ class GivenServersTest {
     try (var tool = RaftClient.builder("cluster", Codec.int64(), Codec.int64())
         .servers(List.of(start(0, 2, 5), start(1, 2)))
         .group(chosen)
-        .keepIdentity()
         .build()) {
       // An address that needs more than a second is not compared.
       Await.until(() ->

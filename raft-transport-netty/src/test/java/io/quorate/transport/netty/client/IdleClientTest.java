@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.DisplayName;
@@ -219,8 +220,9 @@ class IdleClientTest {
               .loop()
               .execute(() -> idle.first.probe(address, System.nanoTime(), status -> {}));
           Await.until(() -> idle.client.ask(known -> known.link(address).isIdle()));
-          assertThat(idle.client.<Integer>ask(any -> idle.first.guard().adoptions()))
-              .isZero();
+          assertThat(idle.client.<String>ask(
+                  any -> idle.first.guard().describeStrangerBesides(Set.of())))
+              .contains("another cluster");
         }
       }
     }

@@ -10,7 +10,6 @@ import io.quorate.RaftServer;
 import io.quorate.client.GroupIdentity;
 import io.quorate.fixtures.Await;
 import io.quorate.fixtures.Steady;
-import io.quorate.fixtures.proxy.TcpProxy;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.memory.MemorySnapshotStore;
 import io.quorate.model.GroupId;
@@ -52,67 +51,6 @@ class RecreatedGroupTest {
   }
 
   @Test
-  void followsAtOnceAndRepeatedly() throws IOException {
-    create("old", "abc");
-    try (UntimedClient client = byName(port("a"))) {
-      assertThat(client.propose("x").join().result()).isEqualTo("old");
-      for (String label : List.of("second", "third")) {
-        awaitIdle(client);
-        delete("abc");
-        create(label, "abc");
-        assertThat(client.propose("x").join().result()).isEqualTo(label);
-      }
-    }
-  }
-
-  @Test
-  void needsOnlyOneConnectionAndFollowsAfterTwoCreations() throws IOException {
-    create("old", "abc");
-    String leader = String.valueOf(node("a").status().leader());
-    try (var client = new UntimedClient(List.of(NodeAddress.of(address(leader))));
-        UntimedClient named = byName(port("a"))) {
-      client.propose("x").join();
-      awaitIdle(client);
-      assertThat(client.<Long>ask(known -> known.all().stream()
-              .filter(address -> known.link(address).isConnected())
-              .count()))
-          .isOne();
-
-      named.propose("x").join();
-      awaitIdle(named);
-      delete("abc");
-      create("second", "abc");
-      delete("abc");
-      create("third", "bc");
-      assertThat(named.propose("x").join().result()).isEqualTo("third");
-    }
-  }
-
-  @Test
-  void waitsForTheCacheAtAnotherServerThatHasDeletedAGroupOfItsOwn() throws IOException {
-    create("old", "a");
-    try (UntimedClient client = byName(port("a"))) {
-      client.propose("x").join();
-      stop("a");
-      create("twin", "a");
-      delete("a");
-      awaitRefusal(client, "adopts the identity " + create("new", "a") + " when");
-    }
-  }
-
-  @Test
-  void aMinorityOfTheVotersDecidesNothingEvenAtTwoAddresses() throws IOException {
-    create("old", "abc");
-    try (TcpProxy alias = TcpProxy.to(port("a"));
-        UntimedClient client = byName(alias.port(), port("a"), port("b"), port("c"))) {
-      client.propose("x").join();
-      awaitIdle(client);
-      delete("abc");
-      awaitRefusal(client, create("new", "a"), "no majority");
-    }
-  }
-
-  @Test
   void staysWithAGroupThatHasMovedAwayFromItsVoters() throws IOException {
     create("old", "a");
     try (UntimedClient client = byName(port("a"), port("b"))) {
@@ -132,77 +70,25 @@ class RecreatedGroupTest {
   }
 
   @Test
+  void onlyANewClientUsesTheNewGroup() throws IOException {
+    String old = create("old", "abc");
+    try (var client = client("abc").build();
+        var later = client("abc").build()) {
+      client.propose("x").join();
+      delete("abc");
+
+      awaitRefusal(client, old, create("new", "abc"), "volumes", "intended restore");
+      assertThat(later.propose("x").join().result()).isEqualTo("new");
+    }
+  }
+
+  @Test
   void aNamedIdentityStays() throws IOException {
     String old = create("old", "a");
-    try (var client = client("a").identity(old).followSmallerRestore(true).build()) {
+    try (var client = client("a").identity(old).build()) {
       client.propose("x").join();
       delete("a");
       awaitRefusal(client, create("new", "a"), old);
-    }
-  }
-
-  @Test
-  void aServerOfOtherGroupsAbstainsUnlessItIsSilent() throws IOException {
-    create("old", "a");
-    server("b");
-    try (var client = client("abc").build()) {
-      client.propose("x").join();
-      stop("a");
-      awaitRefusal(client, create("new", "a"), "no majority");
-      server("c");
-      assertThat(client.propose("x").join().result()).isEqualTo("new");
-    }
-  }
-
-  @Test
-  void aVoterWithoutItsGroupDoesNotAbstain() throws IOException {
-    create("old", "a");
-    try (var client = client("ab").followSmallerRestore(true).build()) {
-      client.propose("x").join();
-      delete("a");
-      awaitRefusal(client, create("twin", "b"), "no majority");
-    }
-  }
-
-  @Test
-  void followsASmallerRestoreOnlyWithTheSettingAndWithoutARival() throws IOException {
-    create("old", "abc");
-    try (var plain = client("abc").build();
-        var following = client("abc").followSmallerRestore(true).build()) {
-      plain.propose("x").join();
-      following.propose("x").join();
-      Steady.close(nodes.values());
-      stop("ab");
-      nodes.put("c", builder("old", "c").restart().start());
-      String restored = create("new", "a");
-      awaitRefusal(following, restored, "no majority");
-
-      create("twin", "b");
-      awaitRefusal(following, "no majority");
-      stop("c");
-      awaitRefusal(following, "no majority");
-
-      stop("b");
-      assertThat(following.propose("x").join().result()).isEqualTo("new");
-      awaitRefusal(plain, restored, "followSmallerRestore");
-    }
-  }
-
-  @Test
-  void aMinorityDoesNotLeadBackToTheOldCluster() throws IOException {
-    String old = create("old", "a");
-    try (TcpProxy toOld = new TcpProxy(port("c")).target(port("a"));
-        var client =
-            client("cb").onlyGivenServers(true).followSmallerRestore(true).build()) {
-      client.propose("x").join();
-      toOld.stopListening();
-      toOld.reset();
-      awaitRefusal(client, "UnavailableException");
-      create("new", "b");
-      assertThat(client.propose("x").join().result()).isEqualTo("new");
-      stop("b");
-      toOld.resumeListening();
-      awaitRefusal(client, old, "no majority");
     }
   }
 
@@ -264,19 +150,12 @@ class RecreatedGroupTest {
     }
   }
 
-  private void stop(String ids) throws IOException {
-    delete(ids);
-    each(ids).forEach(id -> requireNonNull(servers.remove(id)).close());
-  }
-
-  /** Returns a client with loopback addresses, which does not wait for the DNS cache. */
   private RaftClient.Builder<String, String> client(String ids) {
     return RaftClient.builder("cluster", Codec.utf8(), Codec.utf8())
         .servers(each(ids).stream().map(this::address).toList())
         .timeout(Await.LIMIT);
   }
 
-  /** Returns a client with names, whose DNS cache outlasts the test. */
   private static UntimedClient byName(Integer... ports) {
     return new UntimedClient(
         List.of(ports).stream()
@@ -290,10 +169,6 @@ class RecreatedGroupTest {
   private static void awaitIdle(UntimedClient client) {
     Await.until(() -> client.<Boolean>ask(
         known -> known.all().stream().allMatch(address -> known.link(address).isIdle())));
-  }
-
-  private static void awaitRefusal(UntimedClient client, String... words) {
-    awaitRefusal(() -> client.propose("x", BRIEF), words);
   }
 
   private static void awaitRefusal(RaftClient<String, String> client, String... words) {

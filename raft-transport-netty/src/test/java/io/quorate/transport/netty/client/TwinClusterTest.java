@@ -6,9 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.Codec;
-import io.quorate.OutcomeUnknownException;
-import io.quorate.RaftNode;
-import io.quorate.ReadConsistency;
 import io.quorate.client.GroupIdentity;
 import io.quorate.fixtures.Await;
 import io.quorate.fixtures.proxy.TcpProxy;
@@ -16,6 +13,7 @@ import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.RaftClient;
+import io.quorate.transport.netty.tool.ToolClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -114,42 +112,29 @@ class TwinClusterTest {
   }
 
   @Test
-  void followsOnlyAMajorityOfItsAddresses() {
-    try (var client = client().build()) {
+  void resumesWhenItsOwnClusterReturns() {
+    try (var client = client().onlyGivenServers(true).build()) {
       client.propose(1L).join();
-      own.close();
-      leadToTwin(1);
-      awaitRefusal(client, "no majority");
-
-      var neverReceived = client.propose(1L);
-      proxies.get(1).target(requireNonNull(twin.addresses.get(B)).port());
-      assertThat(neverReceived.join().result()).isEqualTo(1001);
-    }
-  }
-
-  @Test
-  void doesNotRepeatInTheNewClusterWhatTheOldOneMayHaveReceived() {
-    try (var client = client().build()) {
-      client.propose(1L).join();
-      RaftNode<Long, Long> leader = own.leader();
-      own.nodes.values().stream().filter(node -> !node.equals(leader)).forEach(RaftNode::close);
-      long length = leader.status().lastIndex();
-      var received = client.propose(10L);
-      Await.until(() -> leader.status().lastIndex() > length);
-      own.close();
       leadToTwin(3);
+      awaitRefusal(client, identityOf(twin) + ", not " + identityOf(own));
 
-      assertThatThrownBy(received::join).hasCauseInstanceOf(OutcomeUnknownException.class);
-      assertThat(client.propose(1L).join().result()).isEqualTo(1001);
+      var waiting = client.propose(1L);
+      int next = 0;
+      for (NodeAddress address : own.addresses.values()) {
+        proxies.get(next++).target(address.port()).reset();
+      }
+      assertThat(waiting.join().result()).isEqualTo(2);
+      assertThat(client.transferLeadership(B).join()).isEqualTo(B);
     }
   }
 
   @Test
-  void keepsANamedOrFixedIdentity() {
+  void keepsANamedOrLearnedIdentity() {
     try (var named = client().identity(identityOf(own)).build();
-        var tool = client().keepIdentity().build();
+        var tool = client().build();
         var wrong = client().identity(identityOf(twin)).build()) {
       named.propose(1L).join();
+      ToolClient.of(tool).compareGivenServers().join();
       tool.propose(1L).join();
       awaitRefusal(wrong, "for group 0");
       own.close();
@@ -160,20 +145,6 @@ class TwinClusterTest {
       assertThatThrownBy(tool.transferLeadership()::join)
           .hasMessageContaining("different clusters");
       assertThat(wrong.propose(1L).join().result()).isEqualTo(1001);
-    }
-  }
-
-  @Test
-  void hedgedQueriesForgetTheWritesToTheOldCluster() {
-    try (var client = client().hedgeAfter(Duration.ofMillis(20)).build()) {
-      for (int i = 0; i < 30; i++) {
-        client.propose(1L).join();
-      }
-      own.close();
-      leadToTwin(3);
-
-      assertThat(client.query(CounterCluster.TIMES, 1L, ReadConsistency.LOCAL).join())
-          .isIn(0L, 1000L);
     }
   }
 

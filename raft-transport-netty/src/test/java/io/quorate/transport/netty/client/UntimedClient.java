@@ -36,12 +36,8 @@ final class UntimedClient implements AutoCloseable {
   }
 
   UntimedClient(List<NodeAddress> addresses, NetworkSettings settings) {
-    this(addresses, settings, TIMEOUT);
-  }
 
-  UntimedClient(List<NodeAddress> addresses, NetworkSettings settings, Duration dnsCache) {
-    IdentityGuard guard =
-        new IdentityGuard(addresses, GroupId.FIRST, timer, dnsCache.toNanos(), null);
+    IdentityGuard guard = new IdentityGuard(addresses, GroupId.FIRST, timer, null);
     Dialer dialer =
         new Dialer(network, network.bootstrap(settings), settings, Runnable::run, TlsLayer.NONE);
     servers = new ClientServers(

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.simulation.drill;
 
-import static java.util.Objects.requireNonNull;
-
 import io.quorate.Codec;
 import io.quorate.RaftConfig;
 import io.quorate.StateMachine;
@@ -11,8 +9,6 @@ import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.ExpectedIdentity;
 import io.quorate.client.ExpectedIdentity.Origin;
-import io.quorate.client.GroupIdentity;
-import io.quorate.client.IdentityFields;
 import io.quorate.client.StatusFormat;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.model.ClusterConfiguration;
@@ -35,16 +31,14 @@ import io.quorate.testing.simulation.world.World;
 import io.quorate.wire.Fields;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
  * A caller with three addresses, which runs the {@link ExpectedIdentity} of {@code RaftClient}.
- * During the faults, a second cluster answers at one address for long, and at all of them for less
- * than the time of the DNS cache. That cluster must refuse the caller, and the caller must keep its
- * identity. At the end it must find the leader, also after a forced configuration or a restore.
+ * During the faults, a second cluster answers at one address for long, and at all of them for some
+ * surveys. That cluster must refuse the caller. At the end, the caller must find the leader, also
+ * after a forced configuration. After a restore, it must restart for that.
  */
 public final class WrongClusterDrill {
   private static final List<Integer> GIVEN = List.of(0, 1, 2);
@@ -57,7 +51,7 @@ public final class WrongClusterDrill {
   private final Run run;
   private final SplittableRandom random;
   private final long surveyNanos;
-  private final ExpectedIdentity<Integer> expected;
+  private ExpectedIdentity<Integer> expected = new ExpectedIdentity<>(GIVEN);
   private final SimulatedNetwork twinNetwork;
   private final SimulatedWorkers twinWorkers;
 
@@ -71,7 +65,7 @@ public final class WrongClusterDrill {
     this.run = world.clients().run();
     this.random = new SplittableRandom(~run.settings().seed());
     this.surveyNanos = run.settings().electionNanos() / 2;
-    this.expected = new ExpectedIdentity<>(GIVEN, address -> false, CACHE * surveyNanos);
+
     this.twinNetwork =
         new SimulatedNetwork(run.time(), random.nextLong(), new SimulatedNetwork.Observer() {});
     this.twinWorkers = new SimulatedWorkers(run.time(), new Clock(run.time()), random.split());
@@ -115,10 +109,7 @@ public final class WrongClusterDrill {
         survey.ask(address, servers, new ClientRequest.Status());
       }
     }
-    run.time().at(world.now() + surveyNanos, () -> {
-      require(!survey.end(), "a caller has adopted the identity of a second cluster");
-      keepSurveying();
-    });
+    run.time().at(world.now() + surveyNanos, this::keepSurveying);
   }
 
   /** Checks that the caller finds the cluster that has remained. */
@@ -135,7 +126,8 @@ public final class WrongClusterDrill {
       world.runUntil(() -> survey.hasLeader, surveyNanos);
       if (survey.hasLeader) {
         return;
-      } else if (survey.end()) {
+      } else if (survey.hasStranger) {
+        expected = new ExpectedIdentity<>(GIVEN);
         run.tally().outcome("drill: new identity");
       }
     }
@@ -149,19 +141,19 @@ public final class WrongClusterDrill {
   }
 
   private final class Survey {
-    private final long begunAt = world.now();
-    private final Map<Integer, GroupIdentity> strangers = new HashMap<>();
+    boolean hasStranger;
     boolean hasLeader;
 
     void ask(int address, List<NodeId> servers, ClientRequest.Action action) {
+      ExpectedIdentity<Integer> asking = expected;
       boolean isTwin = servers.contains(TWIN);
       ClientRequest request =
-          new ClientRequest(run.group(), 1_000, action, expected.addTo(Fields.NONE, address));
+          new ClientRequest(run.group(), 1_000, action, asking.addTo(Fields.NONE, address));
       (isTwin ? twinNetwork : world.network())
           .request(random, servers, request.toBytes(), bytes -> {
             if (bytes != null) {
               ClientResponse response = ClientResponse.fromBytes(bytes);
-              Origin origin = expected.onResponse(address, request, response);
+              Origin origin = asking.onResponse(address, request, response);
               if (isTwin) {
                 checkTwin(action, origin, response);
               } else {
@@ -170,7 +162,7 @@ public final class WrongClusterDrill {
                         || (isHealed && run.settings().has(RunFeature.RESTORE)),
                     "the servers of a group have named two identities");
               }
-              count(address, origin, response);
+              count(origin, response);
             }
           });
     }
@@ -183,17 +175,12 @@ public final class WrongClusterDrill {
           "a second cluster has handled a request that was not meant for it");
     }
 
-    private void count(int address, Origin origin, ClientResponse response) {
+    private void count(Origin origin, ClientResponse response) {
       if (origin == Origin.STRANGER) {
-        strangers.put(address, requireNonNull(IdentityFields.namedIn(response)));
+        hasStranger = true;
       } else if (origin == Origin.OWN && response.outcome() == Outcome.DONE) {
         hasLeader |= StatusFormat.read(response.content()).status().leader() != null;
       }
-    }
-
-    /** Returns whether the caller adopts another identity. */
-    boolean end() {
-      return expected.onSurvey(strangers, hasLeader, begunAt, world.now());
     }
   }
 }
