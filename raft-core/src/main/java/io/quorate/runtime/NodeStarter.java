@@ -162,6 +162,9 @@ public final class NodeStarter {
         runtime.close();
         throw e;
       }
+      if (shared.workers instanceof ThreadWorkers) {
+        StateMachineHooks.useNode(settings.stateMachine(), node);
+      }
       if (shared.resources.transport() instanceof StartObserver fixture) {
         fixture.onNodeStarted(node, settings);
       }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.hook;
 
+import io.quorate.RaftNode;
 import io.quorate.StateMachine;
 import io.quorate.model.Bytes;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,9 @@ public abstract class StateMachineHooks extends MeasuredState {
    * They are equal on all servers, survive a backup, and must appear nowhere else.
    */
   protected void useSecret(Bytes secret) {}
+
+  /** Takes the node that has started, unless it runs in virtual time, where nobody may wait. */
+  protected void useNode(RaftNode<?, ?> node) {}
 
   /**
    * Throws an {@code IllegalArgumentException} if a new command needs a later version than the
@@ -94,6 +98,13 @@ public abstract class StateMachineHooks extends MeasuredState {
         hooks.useSecret(secret);
       }
       hooks.useRules(secret.isEmpty() ? Rules.PREVIEW_9 : Rules.CURRENT);
+    }
+  }
+
+  /** Calls {@link #useNode(RaftNode)} if a state machine has it. */
+  public static void useNode(Object machine, RaftNode<?, ?> node) {
+    if (machine instanceof StateMachineHooks hooks) {
+      hooks.useNode(node);
     }
   }
 

@@ -113,7 +113,9 @@ public final class LockRunCommand extends ClusterCommand {
   @Override
   public int run(RaftClient<Bytes, Bytes> client) throws Exception {
     try (Structures structures = RemoteStructures.connect(cluster(), lease, this::configure)) {
-      LeasedLock lock = ArgumentConverters.checked("NAME", () -> structures.leasedLock(name));
+      // With a lease of its own, only Renewals renews the handle.
+      LeasedLock lock = ArgumentConverters.checked("NAME", () -> structures.leasedLock(name))
+          .withLease(lease);
       // A wait for the lock would hide a wrong address.
       awaitFirstAnswer(client, structures.counter("-").getAsync());
       try (shell;
