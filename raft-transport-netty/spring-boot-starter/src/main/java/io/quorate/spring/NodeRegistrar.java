@@ -147,15 +147,18 @@ final class NodeRegistrar implements BeanDefinitionRegistryPostProcessor {
   }
 
   /**
-   * Returns the object that the node calls. A proxy stays, so that its advice runs, unless it is a
-   * subclass of the SQLite state machine: that one would run the final methods on its empty fields.
+   * Returns the object that the node calls. A proxy stays, so that its advice runs, unless its
+   * target is a SQLite state machine, which must get the calls of its node that no proxy passes on.
    */
   private static Object callable(Object bean) {
-    Object target = AopProxyUtils.getSingletonTarget(bean);
+    Object target = bean;
+    while (AopProxyUtils.getSingletonTarget(target) != null) {
+      target = Objects.requireNonNull(AopProxyUtils.getSingletonTarget(target));
+    }
     boolean isSqlite = Stream.<Class<?>>iterate(
-            bean.getClass(), Objects::nonNull, Class::getSuperclass)
+            target.getClass(), Objects::nonNull, Class::getSuperclass)
         .anyMatch(type -> type.getName().equals(SQLITE_MACHINE));
-    return isSqlite && target != null ? callable(target) : bean;
+    return isSqlite ? target : bean;
   }
 
   /** Spring loads the types in all signatures, so this one names none of {@code raft-json}. */

@@ -122,8 +122,9 @@ class ProxiedMachineTest {
   }
 
   @Test
-  void aProxyOfInterfacesKeepsItsAdvice() {
-    assertThat(proposeTo(SqliteInterfaces.class).getBean(Advice.class).calls).contains("apply");
+  void aSqliteMachineAppliesBehindAProxyOfInterfaces() {
+    assertThat(proposeTo(SqliteInterfaces.class).getBean(Advice.class).calls)
+        .doesNotContain("apply");
   }
 
   @Test
