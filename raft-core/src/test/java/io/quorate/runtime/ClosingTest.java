@@ -61,6 +61,11 @@ class ClosingTest {
     }
 
     @Override
+    public void restore(InputStream in) {
+      calls.add("restore");
+    }
+
+    @Override
     public Capture snapshot() {
       calls.add("snapshot");
       duringSnapshot.run();

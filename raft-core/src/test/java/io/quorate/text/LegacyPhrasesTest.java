@@ -31,6 +31,7 @@ class LegacyPhrasesTest {
       Check its process, its disk and its network.
       Start the missing servers.
       the servers have no\s
+      the command was applied, but the codec has refused its result:\s
       """;
 
   @Test

@@ -53,8 +53,8 @@ class JsonDigestTest {
   }
 
   @Test
-  void isOffUntilTheStateMachineSwitchesItOn() {
-    assertThat(FrozenShop.filled().digest()).isEqualTo(StateMachine.NO_DIGEST);
+  void isOnByDefault() {
+    assertThat(FrozenShop.filled().digest()).isEqualTo(FrozenShop.filled().hash());
     assertThat(digest(Any.class, new Any(null))).isNotEqualTo(StateMachine.NO_DIGEST);
   }
 
