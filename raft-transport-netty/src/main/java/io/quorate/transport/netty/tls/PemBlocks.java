@@ -25,6 +25,9 @@ final class PemBlocks {
       "(?<!\\S)(?>(?s)/\\*.*?\\*/|<!--.*?-->|<#.*?#>)(?!-(?!----BEGIN))";
   private static final String LINE_COMMENT = "(?:[#;%!]|//)(?:(?!-----BEGIN)[^\\\\\\n\\x0B])*+\\n";
 
+  private static final String COMMENTED_MARKER =
+      "(?:[#;%!]|//)++ *+" + BEGIN + "(?:(?!" + SIGNS + ")[^\\\\\\n\\x0B])*+\\n";
+
   /** A quote, a tag or an equals sign would make the block a value instead of a comment. */
   private static final String BEHIND_TEXT = "(?:(?!" + SIGNS + "|= *+-)[^\\\\\\p{C}\\uFFFD])++"
       + "(?<![\"'`\\[]|\\w>)" + BEGIN + " *+\\n";
@@ -34,7 +37,7 @@ final class PemBlocks {
 
   /** The next part of a file, by the first alternative that fits. */
   private static final Pattern PART = Pattern.compile(" *+(?:(?<skipped>"
-      + String.join("|", COMMENTED_BODY, LONG_COMMENT, LINE_COMMENT, BEHIND_TEXT)
+      + String.join("|", COMMENTED_BODY, LONG_COMMENT, LINE_COMMENT, COMMENTED_MARKER, BEHIND_TEXT)
       + ")|" + BLOCK + "|(?<other>[^\\n]*+\\n))");
 
   private static final Pattern MARKER = Pattern.compile(BEGIN);

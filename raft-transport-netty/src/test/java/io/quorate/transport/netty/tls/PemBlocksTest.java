@@ -94,6 +94,8 @@ class PemBlocksTest {
         "<#\n" + OLD + "#>\n",
         OLD.replaceAll("(?m)^(?!-)", "# "),
         OLD.replace("-----END", "#-----END"),
+        "# " + OLD.replaceFirst("\n", " revoked\n"),
+        "#" + OLD.replace("\n", "") + "\n",
         OLD.replace("-----END", "// -----END"),
         "# -----BEGIN CERTIFICATE-----\n");
   }
