@@ -130,6 +130,16 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.job }}, {{ $labels.node }}: the idempotency keys are running out: raise maxKeys or shorten their time"}
+      - alert: QuorateHeapLow
+        expr: raft_findings{kind="heap-low"} > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.job }}, {{ $labels.node }}: the state is outgrowing the heap: raise -Xmx"}
+      - alert: QuorateEventLost
+        expr: raft_findings{kind="event-lost"} > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.job }}, {{ $labels.node }}: the service emits an event that no reader can get: see the server's log"}
       - alert: QuorateIncompatible
         expr: raft_findings{kind="incompatible"} > 0
         for: 1m

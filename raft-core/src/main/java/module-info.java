@@ -67,6 +67,7 @@ module io.quorate {
       io.quorate.transport.netty;
   exports io.quorate.concurrent to
       quorate.cli,
+      io.quorate.json,
       io.quorate.sqlite,
       io.quorate.storage.rocksdb,
       io.quorate.structures,

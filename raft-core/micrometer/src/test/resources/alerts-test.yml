@@ -31,6 +31,8 @@ tests:
       - {series: 'raft_findings{job="certificate", kind="certificate"}', values: 1x20}
       - {series: 'raft_findings{job="too-many-clients", kind="too-many-clients"}', values: 1x20}
       - {series: 'raft_findings{job="keys-low", kind="keys-low"}', values: 1x20}
+      - {series: 'raft_findings{job="heap-low", kind="heap-low"}', values: 1x20}
+      - {series: 'raft_findings{job="event-lost", kind="event-lost"}', values: 1x20}
       - {series: 'raft_findings{job="incompatible", kind="incompatible"}', values: 1x20}
       - {series: 'raft_findings{job="upgrade-unfinished", kind="upgrade-unfinished"}', values: 1x20}
       - {series: 'raft_findings{job="state-differs", kind="state-differs"}', values: 1x20}
@@ -67,6 +69,8 @@ tests:
           - {labels: '{job="certificate", alertname="QuorateCertificate"}', value: 1}
           - {labels: '{job="too-many-clients", alertname="QuorateTooManyClients"}', value: 1}
           - {labels: '{job="keys-low", alertname="QuorateKeysLow"}', value: 1}
+          - {labels: '{job="heap-low", alertname="QuorateHeapLow"}', value: 1}
+          - {labels: '{job="event-lost", alertname="QuorateEventLost"}', value: 1}
           - {labels: '{job="incompatible", alertname="QuorateIncompatible"}', value: 1}
           - {labels: '{job="upgrade-unfinished", alertname="QuorateUpgradeUnfinished"}', value: 1}
           - {labels: '{job="state-differs", alertname="QuorateStateDiffers"}', value: 1}

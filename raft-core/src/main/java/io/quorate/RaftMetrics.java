@@ -34,6 +34,8 @@ import java.time.Duration;
  * @param leaderless number of groups for which this server knows no leader
  * @param followerLag replication lag: the number of entries that the slowest follower of this
  *     leader has not stored yet, 0 on other servers. {@link RaftStatus#followers} tells more.
+ * @param stateBytes estimated heap of the states that {@code raft-json} stores, as of their last
+ *     digests
  */
 public record RaftMetrics(
     Latency commands,
@@ -51,7 +53,8 @@ public record RaftMetrics(
     Total elections,
     int leading,
     int leaderless,
-    long followerLag) {
+    long followerLag,
+    long stateBytes) {
 
   /**
    * An amount of work since the start.

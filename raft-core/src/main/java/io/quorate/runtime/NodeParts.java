@@ -31,6 +31,7 @@ import io.quorate.runtime.health.CatchUpRead;
 import io.quorate.runtime.health.LeaderMonitor;
 import io.quorate.runtime.health.NodeHealth;
 import io.quorate.runtime.health.ServiceMonitor;
+import io.quorate.runtime.hook.StateSize;
 import io.quorate.runtime.metrics.NodeMeters;
 import io.quorate.runtime.multigroup.ElectionPermit;
 import io.quorate.runtime.proposal.PendingProposal;
@@ -162,6 +163,8 @@ final class NodeParts<C, R> {
         server.pings,
         meters.commands(),
         digests);
+    StateSize.watch(
+        stateMachine, () -> server.health.onStateSize(node.group(), StateSize.of(stateMachine)));
     rules = new RulesSwitch(core, node, apply, server.pings, rulesAtStart);
     catchUp = new CatchUpRead(node, leaderMonitor, apply::onCaughtUp);
     TimeoutCounter timeouts = new TimeoutCounter(NodeParts::needsQuorum, server.health.timeouts());
@@ -211,6 +214,12 @@ final class NodeParts<C, R> {
                 transport.addressForClients()),
             settings.stateMachine().version()),
         digests.replay()::isPending);
+  }
+
+  /** Stops counting the state against the heap of the server. */
+  void forgetStateSize() {
+    StateSize.watch(stateMachine, null);
+    server.health.onStateSize(node.group(), StateSize.NONE);
   }
 
   /** Returns whether a request is a command or a linearizable read that only the group delays. */

@@ -203,6 +203,7 @@ final class NodeResources {
         parts.apply.endCalls(capturesEnded).thenRun(() -> callEnded.complete(null));
     parts.snapshots.abortCaptures();
     parts.digests.worker().close();
+    parts.forgetStateSize();
     // The others may elect a leader while this node waits for its state machine.
     unused = parts.leaderServices.close();
     server.disconnect(group, this);

@@ -11,6 +11,7 @@ import io.quorate.model.RaftRole;
 import io.quorate.runtime.admin.AutomaticTransfer;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.LoopTask;
+import io.quorate.runtime.hook.StateSize;
 import io.quorate.runtime.metrics.MetricsCollector;
 import io.quorate.runtime.multigroup.SpreadRule;
 import io.quorate.runtime.multigroup.WaitingGroups;
@@ -95,6 +96,7 @@ final class NodeRuntime<C, R> {
   /** Adds the meters and the state of this node to a measurement. */
   void addTo(MetricsCollector collector) {
     collector.add(parts.meters, coreHandle.status(), parts.memory.pendingBytes(), parts.isWitness);
+    collector.add(StateSize.of(parts.stateMachine));
   }
 
   /** Passes an input of the server to the core. */

@@ -163,7 +163,7 @@ public interface LogStorage extends AutoCloseable {
    * and stay until they are replaced or the group is removed.
    *
    * <p>Every storage must override this method and {@link #writeWithFacts}, also one that wraps
-   * another storage. Both throw by default, so that no node starts on a log that would lose facts.
+   * another storage. Both throw by default, so that no node runs on a log that would lose facts.
    *
    * @throws IOException if the facts cannot be read
    */

@@ -45,6 +45,8 @@ public enum FindingKind {
   CERTIFICATE("certificate"),
   TOO_MANY_CLIENTS("too-many-clients"),
   KEYS_LOW("keys-low"),
+  HEAP_LOW("heap-low", ADVISORY),
+  EVENT_LOST("event-lost", ADVISORY),
   INCOMPATIBLE("incompatible"),
   UPGRADE_UNFINISHED("upgrade-unfinished", ONE_REASON, ADVISORY),
   STATE_DIFFERS("state-differs", GRAVE),

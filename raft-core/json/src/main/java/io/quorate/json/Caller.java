@@ -4,13 +4,22 @@ package io.quorate.json;
 import static java.util.Objects.requireNonNull;
 
 import io.quorate.Applied;
+import io.quorate.Codec;
 import io.quorate.Leadership;
 import io.quorate.RaftNode;
 import io.quorate.ReadConsistency;
+import io.quorate.json.events.Cursor;
+import io.quorate.json.events.Page;
+import io.quorate.json.format.StoredJson;
+import io.quorate.json.format.typed.FormatLog;
 import io.quorate.model.Bytes;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -114,11 +123,98 @@ public final class Caller<S> {
     return decoded(route.watch(query, wait), reply -> reply.flatMap(replies::<Optional<T>>decode));
   }
 
-  /** Unlike {@code thenApply}, wraps no failure, and passes a cancellation on. */
+  /**
+   * Keeps a mirror current: passes on the result of a query, and then each later event once and in
+   * order. After a gap, it asks the query again, so {@code onResult} must replace the mirror. It
+   * retries while the cluster is unavailable.
+   *
+   * <p>The listeners run one at a time on a thread that no command needs.
+   *
+   * @param type what {@link TypedService#withEvents} has declared
+   * @return fails if a listener or the query throws, or when the node or the client is closed.
+   *     Cancel it to stop following.
+   */
+  public <R extends @Nullable Object, E> CompletableFuture<Void> follow(
+      TypedQuery<S, R> query,
+      Class<E> type,
+      Consumer<? super R> onResult,
+      Consumer<? super E> onEvent) {
+    var unused = codecOf(type);
+    return new Follower<R, E>(
+            () -> list(query),
+            (cursor, wait) -> events(type, cursor, wait),
+            requireNonNull(onResult, "onResult"),
+            requireNonNull(onEvent, "onEvent"))
+        .ended();
+  }
+
+  /** Answers a query with a linearizable read, and returns the cursor for {@link #events}. */
+  public <R extends @Nullable Object> CompletableFuture<Listing<R>> list(TypedQuery<S, R> query) {
+    Replies replies = service.queries.repliesOf(query);
+    var unused = codecOf(null);
+    return decodedAside(route.list(query, timeout), bytes -> {
+      Page page = Page.of(bytes);
+      return new Listing<R>(replies.<R>decode(page.parts().get(0)), page.cursor());
+    });
+  }
+
+  /**
+   * Waits for the events after a cursor, which may come from any server.
+   *
+   * @return completes with the next events, or with none after {@code wait}. It fails with a
+   *     {@link MissedEventsException} if some are gone or cannot be read. Cancel it to end the
+   *     wait.
+   */
+  public <E> CompletableFuture<Events<E>> events(Class<E> type, String cursor, Duration wait) {
+    Codec<Object> codec = codecOf(type);
+    return decodedAside(route.events(Cursor.parse(cursor).toString(), wait), reply -> {
+      if (reply.isEmpty()) {
+        return new Events<>(List.of(), cursor);
+      } else if (reply.get().equals(Page.GAP)) {
+        throw new MissedEventsException("the server lacks events after this cursor", null);
+      }
+      Page page = Page.of(reply.get());
+      try {
+        return new Events<>(
+            page.parts().stream().map(codec::decode).map(type::cast).toList(), page.cursor());
+      } catch (IllegalArgumentException e) {
+        FormatLog.onUnreadableEvent(e);
+        throw new MissedEventsException("this release cannot read an event", e);
+      }
+    });
+  }
+
+  /** Returns the codec of the events, or throws unless the service has them with this type. */
+  private Codec<Object> codecOf(@Nullable Class<?> type) {
+    StoredJson<Object> json = service.settings.events;
+    if (json == null) {
+      throw new IllegalStateException("the service has no events: declare them with withEvents");
+    } else if (type != null && !type.isAssignableFrom(json.type().getRawClass())) {
+      throw new IllegalArgumentException("a reader gets all events, so pass "
+          + json.type().getRawClass().getName() + " instead of " + type.getName());
+    }
+    return json.resultCodec();
+  }
+
+  private static <T, R> CompletableFuture<R> decodedAside(
+      CompletableFuture<T> source, Function<T, R> decode) {
+    return decoded(source, decode, Follower.executorFor(source));
+  }
+
   private static <T, R extends @Nullable Object> CompletableFuture<R> decoded(
       CompletableFuture<T> source, Function<T, R> decode) {
+    return decoded(source, decode, null);
+  }
+
+  /**
+   * Unlike {@code thenApply}, wraps no failure, and passes a cancellation on.
+   *
+   * @param executor runs the decoding, or is null for the thread that completes the source
+   */
+  private static <T, R extends @Nullable Object> CompletableFuture<R> decoded(
+      CompletableFuture<T> source, Function<T, R> decode, @Nullable Executor executor) {
     CompletableFuture<R> result = source.newIncompleteFuture();
-    var unused = source.whenComplete((reply, failure) -> {
+    BiConsumer<T, @Nullable Throwable> onReply = (reply, failure) -> {
       if (failure != null) {
         result.completeExceptionally(failure);
         return;
@@ -128,7 +224,10 @@ public final class Caller<S> {
       } catch (Throwable e) {
         result.completeExceptionally(e);
       }
-    });
+    };
+    var unused = executor == null
+        ? source.whenComplete(onReply)
+        : source.whenCompleteAsync(onReply, executor);
     var unusedToo = result.whenComplete((value, failure) -> {
       if (result.isCancelled()) {
         source.cancel(false);

@@ -4,22 +4,27 @@ package io.quorate.json;
 import static java.util.Objects.requireNonNull;
 
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
-/** The place of a {@link TypedCommand} in the log, which is the same on all servers. */
+/** The place of a {@link TypedCommand} or a timer in the log, which is the same on all servers. */
 public final class CommandContext {
   private final long index;
   private final Instant time;
   private final int version;
+  private final @Nullable Emitter events;
 
-  private CommandContext(long index, Instant time, int version) {
+  CommandContext(long index, Instant time, int version, @Nullable Emitter events) {
+    this.events = events;
     this.index = index;
     this.time = requireNonNull(time, "time");
     this.version = version;
   }
 
-  /** Returns a context, with which a test can apply a command without a cluster. */
+  /**
+   * Returns a context, with which a test can apply a command without a cluster. It drops events.
+   */
   public static CommandContext of(long index, Instant time, int version) {
-    return new CommandContext(index, time, version);
+    return new CommandContext(index, time, version, null);
   }
 
   /** Returns the {@linkplain io.quorate.Entry#index index}, which can serve as a unique id. */
@@ -35,5 +40,19 @@ public final class CommandContext {
   /** Returns the {@linkplain io.quorate.Entry#version version} that all servers support. */
   public int version() {
     return version;
+  }
+
+  /**
+   * Tells the readers of {@link Caller#follow} of a change. They get a copy of the event as it is
+   * now, and nothing if the command refuses or throws.
+   *
+   * <p>This method never throws. An event that {@link TypedService#withEvents} has not declared,
+   * that JSON cannot carry, or that needs a later version is a gap for all readers, and causes the
+   * finding {@code event-lost}.
+   */
+  public void emit(Object event) {
+    if (events != null) {
+      events.emit(event, time);
+    }
   }
 }

@@ -65,7 +65,8 @@ final class DeclaredCalls<T> {
     });
   }
 
-  private static Stream<Class<?>> recordsOf(Class<?> type) {
+  /** Returns the records of a sealed interface, or throws if it permits anything else. */
+  static Stream<Class<?>> recordsOf(Class<?> type) {
     if (type.isRecord()) {
       return Stream.of(type);
     } else if (type.isSealed() && type.isInterface()) {

@@ -67,7 +67,19 @@ final class FormatComparison {
       Use use = hasKeys && part.equals("commands") ? Use.KEYED_COMMAND : Use.OTHER;
       all.compareTypes("The " + part, root(all.old, part), root(all.next, part), use);
     }
+    // The first release with events may have any, because no reader knows earlier ones.
+    if (hasEvents(all.old) && hasEvents(all.next)) {
+      all.compareTypes("The events", root(all.old, "events"), root(all.next, "events"), Use.OTHER);
+    } else if (hasEvents(all.old)) {
+      all.changes.add("The events are gone, but readers may follow them. Keep withEvents, or delete"
+          + " their line from the file once nobody does.");
+    }
     return all.changes;
+  }
+
+  private static boolean hasEvents(Map<String, Block> blocks) {
+    Block service = blocks.get("");
+    return service != null && service.members.containsKey("events");
   }
 
   private static Map<String, Block> parse(String text) {

@@ -91,9 +91,13 @@ final class MistakeCheck<S> {
     }
   }
 
-  void report(Object call, String mistake) {
+  private void report(Object call, String mistake) {
+    report(call.getClass().getSimpleName() + " " + mistake);
+  }
+
+  void report(String mistake) {
     if (mistakes != null) {
-      mistakes.accept(call.getClass().getSimpleName() + " " + mistake);
+      mistakes.accept(mistake);
     }
   }
 }

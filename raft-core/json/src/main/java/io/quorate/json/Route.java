@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.json;
 
+import static io.quorate.ReadConsistency.LINEARIZABLE;
+
 import io.quorate.Applied;
 import io.quorate.Query;
 import io.quorate.RaftNode;
@@ -11,6 +13,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +31,10 @@ interface Route<S> {
 
   CompletableFuture<Optional<Bytes>> watch(TypedQuery<S, ?> query, Duration timeout);
 
+  CompletableFuture<Bytes> list(TypedQuery<S, ?> query, @Nullable Duration timeout);
+
+  CompletableFuture<Optional<Bytes>> events(String cursor, Duration timeout);
+
   record Local<S>(RaftNode<TypedCommand<S, ?>, Bytes> node, TypedStateMachine<S> machine)
       implements Route<S> {
     @Override
@@ -44,16 +51,29 @@ interface Route<S> {
     @Override
     public CompletableFuture<Bytes> query(
         TypedQuery<S, ?> query, ReadConsistency consistency, @Nullable Duration timeout) {
-      return withCopy(
-          query,
-          copy -> timeout == null
-              ? node.read(() -> machine.answer(copy), consistency)
-              : node.read(() -> machine.answer(copy), consistency, timeout));
+      return withCopy(query, copy -> read(() -> machine.answer(copy), consistency, timeout));
     }
 
     @Override
     public CompletableFuture<Optional<Bytes>> watch(TypedQuery<S, ?> query, Duration timeout) {
       return withCopy(query, copy -> node.readWhen(() -> machine.answerIfPresent(copy), timeout));
+    }
+
+    @Override
+    public CompletableFuture<Bytes> list(TypedQuery<S, ?> query, @Nullable Duration timeout) {
+      return withCopy(query, copy -> read(() -> machine.list(copy), LINEARIZABLE, timeout));
+    }
+
+    @Override
+    public CompletableFuture<Optional<Bytes>> events(String cursor, Duration timeout) {
+      return node.readWhen(() -> machine.events.ring.after(cursor), timeout);
+    }
+
+    private CompletableFuture<Bytes> read(
+        Supplier<Bytes> query, ReadConsistency consistency, @Nullable Duration timeout) {
+      return timeout == null
+          ? node.read(query, consistency)
+          : node.read(query, consistency, timeout);
     }
 
     /** Asks the query as it would arrive from a remote client, so that both get the same answer. */
@@ -70,8 +90,7 @@ interface Route<S> {
     }
   }
 
-  record Remote<S>(
-      RaftClient<TypedCommand<S, ?>, Bytes> client, Query<TypedQuery<S, ?>, Bytes> registered)
+  record Remote<S>(RaftClient<TypedCommand<S, ?>, Bytes> client, TypedService<S> service)
       implements Route<S> {
     @Override
     public CompletableFuture<Applied<Bytes>> propose(
@@ -87,6 +106,24 @@ interface Route<S> {
     @Override
     public CompletableFuture<Bytes> query(
         TypedQuery<S, ?> query, ReadConsistency consistency, @Nullable Duration timeout) {
+      return ask(service.remoteQuery, query, consistency, timeout);
+    }
+
+    @Override
+    public CompletableFuture<Bytes> list(TypedQuery<S, ?> query, @Nullable Duration timeout) {
+      return ask(service.remoteListing, query, LINEARIZABLE, timeout);
+    }
+
+    @Override
+    public CompletableFuture<Optional<Bytes>> events(String cursor, Duration timeout) {
+      return client.watch(TypedService.EVENTS, cursor, timeout);
+    }
+
+    private CompletableFuture<Bytes> ask(
+        Query<TypedQuery<S, ?>, Bytes> registered,
+        TypedQuery<S, ?> query,
+        ReadConsistency consistency,
+        @Nullable Duration timeout) {
       return timeout == null
           ? client.query(registered, query, consistency)
           : client.query(registered, query, consistency, timeout);
@@ -94,7 +131,7 @@ interface Route<S> {
 
     @Override
     public CompletableFuture<Optional<Bytes>> watch(TypedQuery<S, ?> query, Duration timeout) {
-      return client.watch(registered, query, timeout);
+      return client.watch(service.remoteQuery, query, timeout);
     }
   }
 }

@@ -7,7 +7,8 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * What one {@link FormatWalk} finds in the state, the commands, the queries and their results.
+ * What one {@link FormatWalk} finds in the state, the commands, the queries, their results and the
+ * events.
  *
  * @param text the stored format
  * @param problems the types that cannot be stored
@@ -29,7 +30,10 @@ record ServiceFormat(String text, List<String> problems, List<String> transients
         + "\n  version: " + service.settings.version
         + "\n  state: " + state
         + "\n  commands: " + walk.describe(service.commands.json.type(), "command")
-        + "\n  queries: " + walk.describe(service.queries.json.type(), "query") + "\n";
+        + "\n  queries: " + walk.describe(service.queries.json.type(), "query") + "\n"
+        + (service.settings.events == null
+            ? ""
+            : "  events: " + walk.describe(service.settings.events.type(), "event") + "\n");
     // Only a remote client encodes a query.
     return new ServiceFormat(
         roots + walk.text(),

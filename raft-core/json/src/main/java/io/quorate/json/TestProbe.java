@@ -6,6 +6,7 @@ import io.quorate.json.format.VersionMarks;
 import io.quorate.json.format.mapper.Variants;
 import io.quorate.json.format.typed.FormatLog;
 import io.quorate.model.Bytes;
+import io.quorate.runtime.hook.LostEvent;
 import io.quorate.testing.state.TypedProbe;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -37,7 +38,15 @@ final class TestProbe<S> implements TypedProbe {
 
   @Override
   public Reply decode(Object command, Bytes reply) {
-    return replyOf(machine.service().commands.repliesOf((TypedCommand<S, ?>) command), reply);
+    Reply result =
+        replyOf(machine.service().commands.repliesOf((TypedCommand<S, ?>) command), reply);
+    String events = machine.events.describeLast();
+    return events == null
+        ? result
+        : new Reply(
+            result.json() + " with the events " + events,
+            31 * result.digest() + events.hashCode(),
+            result.content());
   }
 
   @Override
@@ -118,6 +127,10 @@ final class TestProbe<S> implements TypedProbe {
 
   @Override
   public void requireVersion(int version, String when) {
+    LostEvent lost = machine.events.lost();
+    if (lost != null) {
+      throw new AssertionError("an event is lost: " + lost.reason());
+    }
     VersionMarks used = machine.service().state.marksOf(machine.state());
     if (used.version() > version) {
       throw new AssertionError(

@@ -55,6 +55,10 @@ import org.jspecify.annotations.Nullable;
  * @param <S> type of the state
  */
 public final class TypedService<S> {
+  /** The watch for the events after a cursor. */
+  static final Query<String, Bytes> EVENTS =
+      new Query<>("typed-events", Codec.utf8(), Codec.bytes());
+
   private static final int DEFAULT_KEYS = 100_000;
 
   final Supplier<S> empty;
@@ -63,8 +67,11 @@ public final class TypedService<S> {
   final DeclaredCalls<TypedQuery<S, ?>> queries;
   final Settings<S> settings;
 
-  /** The only query and the only watch that the servers register. */
+  /** Carries each query of a remote client, and each of its watches. */
   final Query<TypedQuery<S, ?>, Bytes> remoteQuery;
+
+  /** Carries a query whose reply needs a cursor. */
+  final Query<TypedQuery<S, ?>, Bytes> remoteListing;
 
   private final Codec<TypedCommand<S, ?>> commandCodec;
   private volatile @Nullable List<String> faults;
@@ -81,7 +88,10 @@ public final class TypedService<S> {
 
     JsonSharing sharing = JsonSharing.WARN;
     Function<S, @Nullable Instant> nextDeadline = state -> null;
-    BiConsumer<S, Instant> onTime = (state, now) -> {};
+    BiConsumer<S, CommandContext> onTime = (state, context) -> {};
+
+    @Nullable
+    StoredJson<Object> events;
 
     @Nullable
     Consumer<S> setup;
@@ -95,6 +105,7 @@ public final class TypedService<S> {
       copy.sharing = sharing;
       copy.nextDeadline = nextDeadline;
       copy.onTime = onTime;
+      copy.events = events;
       copy.setup = setup;
 
       return copy;
@@ -113,7 +124,9 @@ public final class TypedService<S> {
     this.queries = queries;
     this.settings = settings;
     commandCodec = commands.codec(settings.version);
-    remoteQuery = new Query<>("typed", queries.codec(settings.version), Codec.bytes());
+    Codec<TypedQuery<S, ?>> queryCodec = queries.codec(settings.version);
+    remoteQuery = new Query<>("typed", queryCodec, Codec.bytes());
+    remoteListing = new Query<>("typed-list", queryCodec, Codec.bytes());
   }
 
   /**
@@ -153,6 +166,16 @@ public final class TypedService<S> {
   /** Gives the state timers, with the two methods of a {@link io.quorate.TimedStateMachine}. */
   public TypedService<S> withTimers(
       Function<S, @Nullable Instant> nextDeadline, BiConsumer<S, Instant> onTime) {
+    requireNonNull(onTime, "onTime");
+    return withTimedWork(nextDeadline, (state, context) -> onTime.accept(state, context.time()));
+  }
+
+  /**
+   * Works like {@link #withTimers}, but gives the timer a context, with which it can emit events.
+   * The context is that of the entry before which the timer runs.
+   */
+  public TypedService<S> withTimedWork(
+      Function<S, @Nullable Instant> nextDeadline, BiConsumer<S, CommandContext> onTime) {
     return with(copy -> {
       copy.nextDeadline = requireNonNull(nextDeadline, "nextDeadline");
       copy.onTime = requireNonNull(onTime, "onTime");
@@ -171,6 +194,22 @@ public final class TypedService<S> {
    */
   public TypedService<S> withSetup(Consumer<S> setup) {
     return with(copy -> copy.setup = requireNonNull(setup, "setup"));
+  }
+
+  /**
+   * Declares what commands and timers {@linkplain CommandContext#emit emit}, for the readers of
+   * {@link Caller#follow}.
+   *
+   * @param events a sealed interface whose records are the events, or one record
+   * @throws IllegalArgumentException if the interface permits anything but records
+   */
+  public TypedService<S> withEvents(Class<?> events) {
+    var unused = DeclaredCalls.recordsOf(events).count();
+    StoredJson<Object> json = new StoredJson<>(types -> types.constructType(events));
+    return with(copy -> {
+      copy.events = json;
+      copy.version = Math.max(copy.version, VersionMarks.declaredBy(json.type()).version());
+    });
   }
 
   /** Switches on {@link Caller#callOnce}, with up to 100,000 keys. */
@@ -241,7 +280,7 @@ public final class TypedService<S> {
   /** Returns a caller that uses a client from {@link #clientBuilder}. You close the client. */
   @SuppressWarnings("exports")
   public Caller<S> caller(RaftClient<TypedCommand<S, ?>, Bytes> client) {
-    return new Caller<>(this, new Route.Remote<>(requireNonNull(client), remoteQuery));
+    return new Caller<>(this, new Route.Remote<>(requireNonNull(client), this));
   }
 
   /**

@@ -6,14 +6,16 @@ import static java.util.Objects.requireNonNull;
 import io.quorate.Codec;
 import io.quorate.Entry;
 import io.quorate.RaftNode;
+import io.quorate.StatePosition;
 import io.quorate.TimedStateMachine;
 import io.quorate.json.format.StoredState;
 import io.quorate.json.format.typed.FormatLog;
-import io.quorate.json.state.Progress;
 import io.quorate.json.state.StateReaders;
 import io.quorate.json.state.TrackedState;
 import io.quorate.model.Bytes;
 import io.quorate.runtime.hook.FrozenDigest;
+import io.quorate.runtime.hook.LogHistory;
+import io.quorate.runtime.hook.LostEvent;
 import io.quorate.runtime.hook.Rules;
 import io.quorate.runtime.hook.StateMachineHooks;
 import io.quorate.runtime.hook.StateSize;
@@ -48,15 +50,17 @@ public final class TypedStateMachine<S> extends StateMachineHooks
       + " the stored field that value in its initializer.";
 
   /**
-   * Number of calls for one entry that a timer gets if it stays due and removes nothing. A replay
-   * must make the same calls, so this number must never change.
+   * Work for one entry after which a timer that stays due, and does not shrink the state, is not
+   * called again: its calls, plus the elements that it has replaced. A replay must make the same
+   * calls, so this number must never change.
    */
-  private static final int MAX_TIMER_CALLS = 100_000;
+  private static final int MAX_TIMER_EFFORT = 100_000;
 
   private final TypedService<S> service;
   private final StoredState<S> stored;
   private final StateReaders<S> readers;
   final MistakeCheck<S> check;
+  final Emitter events;
   private final TrackedState<S> tracked;
 
   /** The JSON of the state of an empty log. */
@@ -80,6 +84,7 @@ public final class TypedStateMachine<S> extends StateMachineHooks
     stored = new StoredState<>(service.state, first, service.settings.sharing, type);
 
     check = new MistakeCheck<>(service.state, service.settings.version);
+    events = new Emitter(service.settings.events, check);
     Set<String> problems = new LinkedHashSet<>(faults);
     // A type that cannot be stored also fails the empty state, with the same repair.
     S twin = stored.start(problem -> {
@@ -107,6 +112,7 @@ public final class TypedStateMachine<S> extends StateMachineHooks
   /** Continues with a state that has just been read, and returns whether the setup is right. */
   private boolean load(S restored) {
     StateSize.NONE.reportFor(this);
+    events.ring.restart(events.ring.index());
     return tracked.load(restored, rules, service.state::digest);
   }
 
@@ -133,6 +139,9 @@ public final class TypedStateMachine<S> extends StateMachineHooks
     }
     if (service.settings.hasClients) {
       node.clients(Codec.bytes());
+    }
+    if (service.settings.events != null) {
+      node.query(service.remoteListing, this::list).watch(TypedService.EVENTS, events.ring::after);
     }
     return node.query(service.remoteQuery, this::answer)
         .watch(service.remoteQuery, this::answerIfPresent);
@@ -175,6 +184,26 @@ public final class TypedStateMachine<S> extends StateMachineHooks
   }
 
   @Override
+  protected void useHistory(LogHistory history) {
+    events.ring.useHistory(history);
+  }
+
+  @Override
+  protected void beforeEntry(long index, int version) {
+    events.beforeEntry(index, version);
+  }
+
+  @Override
+  protected @Nullable String lastEvents() {
+    return events.describeLast();
+  }
+
+  @Override
+  protected @Nullable LostEvent lostEvent() {
+    return events.lost();
+  }
+
+  @Override
   protected boolean hasTakenBack() {
     return hasTakenBack;
   }
@@ -206,7 +235,8 @@ public final class TypedStateMachine<S> extends StateMachineHooks
     service.commands.requireSupport(command, entry.version());
 
     check.lastIndex = entry.index();
-    CommandContext context = CommandContext.of(entry.index(), entry.time(), entry.version());
+    events.beforeEntry(entry.index(), entry.version());
+    CommandContext context = events.contextAt(entry.time());
     Bytes reply;
     tracked.begin();
     try {
@@ -215,8 +245,10 @@ public final class TypedStateMachine<S> extends StateMachineHooks
           : applyAsPreview9(command, context, replies);
     } catch (Exception e) { // Kotlin and Lombok also throw checked exceptions.
       tracked.rollBack();
+      events.end(/* isKept= */ false);
       throw e;
     }
+    events.end(!isRefusal(reply));
     check.requireReadable(state(), command, entry.version());
     return reply;
   }
@@ -226,7 +258,7 @@ public final class TypedStateMachine<S> extends StateMachineHooks
     try {
       result = command.apply(state(), context);
     } catch (RefusedException e) {
-      hasTakenBack = tracked.progress() != Progress.NONE;
+      hasTakenBack = tracked.hasChanged();
       tracked.rollBack();
       return Replies.of(e);
     }
@@ -267,6 +299,10 @@ public final class TypedStateMachine<S> extends StateMachineHooks
     return reply(query, /* isWatch= */ false).orElseThrow();
   }
 
+  Bytes list(TypedQuery<S, ?> query) {
+    return events.ring.pageOf(answer(query));
+  }
+
   Optional<Bytes> answerIfPresent(TypedQuery<S, ?> query) {
     return reply(query, /* isWatch= */ true);
   }
@@ -305,19 +341,17 @@ public final class TypedStateMachine<S> extends StateMachineHooks
    */
   @Override
   public void onTime(Instant now) {
-    int calls = 0;
+    long effort = 0;
     while (true) {
       tracked.begin();
-      service.settings.onTime.accept(state(), now);
-      Progress progress = tracked.progress();
+      service.settings.onTime.accept(state(), events.contextAt(now));
+      tracked.close();
+      boolean mayRepeat = rules == Rules.CURRENT && tracked.hasChanged();
+      effort += mayRepeat ? tracked.effort() : 0;
       tracked.keep();
+      events.end(/* isKept= */ true);
       Instant next = service.settings.nextDeadline.apply(state());
-      calls += progress == Progress.SHRUNK ? 0 : 1;
-      if (rules == Rules.PREVIEW_9
-          || progress == Progress.NONE
-          || calls == MAX_TIMER_CALLS
-          || next == null
-          || next.isAfter(now)) {
+      if (!mayRepeat || effort >= MAX_TIMER_EFFORT || next == null || next.isAfter(now)) {
         return;
       }
     }
@@ -341,5 +375,11 @@ public final class TypedStateMachine<S> extends StateMachineHooks
   @Override
   public void restore(InputStream in) throws IOException {
     replace(stored.restore(in, rules, any -> tracked.drop()));
+  }
+
+  @Override
+  public void restore(InputStream in, StatePosition position) throws IOException {
+    restore(in);
+    events.ring.restart(position.index());
   }
 }

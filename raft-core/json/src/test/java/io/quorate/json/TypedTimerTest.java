@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.runtime.hook.Rules;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -94,6 +95,31 @@ class TypedTimerTest {
     assertThat(calls[0]).isEqualTo(counts ? 100_000 : 1);
     assertThat(replica.ask(new Open())).isEqualTo("3");
     replica.machine.onTime(DEADLINE.plusMillis(1));
+    assertThat(replica.ask(new Open())).isEqualTo("0");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aTimerThatStaysDueAndCopiesItsListEndsSoon(boolean drains) {
+    int[] calls = {0};
+    var replica = holding(1000, Rules.CURRENT, (holds, now) -> {
+      assertThat(++calls[0]).isLessThanOrEqualTo(100);
+      List<String> old = holds.due.put(DEADLINE, new ArrayList<>(holds.due.get(DEADLINE)));
+      if (drains) {
+        old.clear();
+      }
+    });
+    replica.machine.onTime(DEADLINE);
+    assertThat(replica.ask(new Open())).isEqualTo("1000");
+  }
+
+  @Test
+  void aTimerThatCopiesAllButOneElementIsCalledUntilNothingIsDue() {
+    var replica = holding(1000, Rules.CURRENT, (holds, now) -> {
+      holds.due.put(DEADLINE, holds.due.get(DEADLINE).stream().skip(1).toList());
+      holds.due.values().removeIf(List::isEmpty);
+    });
+    replica.machine.onTime(DEADLINE);
     assertThat(replica.ask(new Open())).isEqualTo("0");
   }
 

@@ -156,6 +156,11 @@ final class BoundMeters {
         ENTRIES,
         "Entries that the slowest follower of this leader lacks",
         RaftMetrics::followerLag);
+    gauge(
+        "raft.state.size",
+        BaseUnits.BYTES,
+        "Estimated heap of the states that raft-json stores",
+        RaftMetrics::stateBytes);
   }
 
   private void failures(String outcome, ToLongFunction<RaftMetrics> count) {

@@ -66,38 +66,49 @@ final class Batch {
     long digestNanos = 0;
     for (int i = 0; i < commands.size(); i++) {
       long timerCalls = replica.timerCalls();
-      Outcome outcome = apply(commands.get(i), replica, described);
+      StringBuilder text = new StringBuilder();
+      Outcome outcome = apply(commands.get(i), replica, text);
+      String events = replica.lastEvents();
+      described.add(
+          events == null || outcome.hasFailed()
+              ? text.toString()
+              : text + " with the events " + events);
       long digest = 0;
       if (digests.get(i)) {
         long start = System.nanoTime();
         digest = replica.digest();
         digestNanos += System.nanoTime() - start;
       }
-      new Outcome(outcome.kind(), outcome.result(), digest, replica.timerCalls() > timerCalls)
+      new Outcome(
+              outcome.kind(),
+              outcome.result(),
+              events == null ? 0 : hash(events),
+              digest,
+              replica.timerCalls() > timerCalls)
           .writeTo(out);
     }
     replica.endBatch();
     out.writeLong(digestNanos);
   }
 
-  private Outcome apply(LoggedCommand command, Replica replica, OutcomeTexts described)
-      throws IOException, ReflectiveOperationException {
+  private Outcome apply(LoggedCommand command, Replica replica, StringBuilder described)
+      throws ReflectiveOperationException {
     pulse.beatAt(command.index());
     Thread.interrupted();
     try {
       replica.followRules(command);
     } catch (Throwable e) {
-      described.add("stops its server with " + Driver.describe(e));
+      described.append("stops its server with " + Driver.describe(e));
       return new Outcome(Outcome.Kind.BROKEN, 0);
     }
     try {
       replica.fireTimers(command);
     } catch (Throwable e) {
-      described.add("stops its server in a timer with " + Driver.describe(e));
+      described.append("stops its server in a timer with " + Driver.describe(e));
       return new Outcome(Outcome.Kind.BROKEN, 0);
     }
     if (!command.reachesApply()) {
-      described.add("");
+
       return new Outcome(Outcome.Kind.APPLIED, 0);
     }
     boolean isDecoded = false;
@@ -113,13 +124,14 @@ final class Batch {
       boolean stops =
           !(e instanceof Exception failure) || (isDecoded && replica.isFaultOfServer(failure));
       String how = isDecoded ? "throws " : "cannot decode it: ";
-      described.add((stops ? "stops its server with " : how) + Driver.describe(e));
+      described.append((stops ? "stops its server with " : how) + Driver.describe(e));
       return new Outcome(stops ? Outcome.Kind.BROKEN : Outcome.Kind.FAILED, 0);
     }
     // The text is made at once, because later commands may change the result.
     ValueText writer = starterCommands == null ? new ValueText() : ValueText.omittingUnusedFields();
     String text = writer.of(result);
-    described.add(writer.hasOmitted() || result instanceof Bytes ? ValueText.shown(result) : text);
+    described.append(
+        writer.hasOmitted() || result instanceof Bytes ? ValueText.shown(result) : text);
     if (results != null && result != null) {
       try {
         return new Outcome(

@@ -9,10 +9,11 @@ import java.io.IOException;
  * The effect of a command.
  *
  * @param result hash of the result, or 0 if the command has failed
+ * @param events hash of the events, or 0 if the release has none
  * @param digest digest of the state after the command, or 0 if none was asked for
  * @param hasRunTimer whether {@code onTime} was called before the command
  */
-public record Outcome(Kind kind, long result, long digest, boolean hasRunTimer) {
+public record Outcome(Kind kind, long result, long events, long digest, boolean hasRunTimer) {
   /** The ways in which a command ends. */
   public enum Kind {
     APPLIED,
@@ -27,26 +28,35 @@ public record Outcome(Kind kind, long result, long digest, boolean hasRunTimer) 
   }
 
   Outcome(Kind kind, long result) {
-    this(kind, result, 0, false);
+    this(kind, result, 0, 0, false);
   }
 
   public boolean hasFailed() {
     return kind == Kind.FAILED || kind == Kind.BROKEN;
   }
 
-  /** Returns whether both commands have failed in the same way, or have the same result. */
+  /**
+   * Returns whether both commands have failed in the same way, or have the same result. Their
+   * events count if both releases have some.
+   */
   public boolean agreesWith(Outcome other) {
-    return hasFailed() ? kind == other.kind : !other.hasFailed() && result == other.result;
+    return hasFailed()
+        ? kind == other.kind
+        : !other.hasFailed()
+            && result == other.result
+            && (events == other.events || events == 0 || other.events == 0);
   }
 
   void writeTo(DataOutput out) throws IOException {
     out.writeUTF(kind.name());
     out.writeLong(result);
+    out.writeLong(events);
     out.writeLong(digest);
     out.writeBoolean(hasRunTimer);
   }
 
   public static Outcome read(DataInput in) throws IOException {
-    return new Outcome(Kind.valueOf(in.readUTF()), in.readLong(), in.readLong(), in.readBoolean());
+    return new Outcome(
+        Kind.valueOf(in.readUTF()), in.readLong(), in.readLong(), in.readLong(), in.readBoolean());
   }
 }

@@ -80,6 +80,14 @@ final class Replica {
     return HOOKS != null && (Boolean) HOOKS.getMethod(hook, Object.class).invoke(null, machine);
   }
 
+  /** Describes the events of the last entry, or returns null if the release has none. */
+  @Nullable
+  String lastEvents() throws ReflectiveOperationException {
+    return HOOKS == null
+        ? null
+        : (String) HOOKS.getMethod("lastEvents", Object.class).invoke(null, machine);
+  }
+
   /** Begins the current rules if they begin at this entry. */
   void followRules(LoggedCommand entry) throws IOException, ReflectiveOperationException {
     if (!entry.place().secret().equals(secret)) {
@@ -120,6 +128,11 @@ final class Replica {
 
   /** Fires the timers that are due at an entry, by the rule of a server. */
   void fireTimers(LoggedCommand entry) throws ReflectiveOperationException {
+    if (HOOKS != null) {
+      HOOKS
+          .getMethod("beforeEntry", Object.class, long.class, int.class)
+          .invoke(null, machine, entry.index(), entry.place().version());
+    }
     if (nextDeadline == null) {
       return;
     }

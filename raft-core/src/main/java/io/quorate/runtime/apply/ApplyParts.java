@@ -4,6 +4,7 @@ package io.quorate.runtime.apply;
 import io.quorate.DurableStateMachine;
 import io.quorate.Indexed;
 import io.quorate.StateMachine;
+import io.quorate.StatePosition;
 import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.InitialState;
 import io.quorate.model.Bytes;
@@ -16,6 +17,9 @@ import io.quorate.runtime.digest.DigestScheduler;
 import io.quorate.runtime.durable.LightSnapshots;
 import io.quorate.runtime.durable.StateBatch;
 import io.quorate.runtime.feature.MemberPings;
+import io.quorate.runtime.hook.LogHistory;
+import io.quorate.runtime.hook.LostEvent;
+import io.quorate.runtime.hook.StateMachineHooks;
 import io.quorate.runtime.metrics.CommandMeter;
 import io.quorate.runtime.proposal.AutomaticEntries;
 import io.quorate.runtime.read.Watches;
@@ -39,6 +43,7 @@ public final class ApplyParts<C, R> implements AutomaticEntries.Needs {
   private static final SafeLogger LOG = SafeLogger.limited(ApplyParts.class);
 
   private final NodeContext node;
+  private final StateMachine<C, R> stateMachine;
   private final StateMachineGate gate = new StateMachineGate();
   private final StateRefCount refCount = new StateRefCount();
   private final @Nullable DurableStateMachine<C, R> durable;
@@ -64,7 +69,7 @@ public final class ApplyParts<C, R> implements AutomaticEntries.Needs {
       CommandMeter meter,
       DigestParts digestParts) {
     this.node = node;
-    StateMachine<C, R> stateMachine = application.stateMachine();
+    stateMachine = application.stateMachine();
     InitialState start = restored.start();
     hasState = !application.isWitness() && start.lastApplied() > 0;
     durable = stateMachine instanceof DurableStateMachine<C, R> inDatabase ? inDatabase : null;
@@ -80,6 +85,7 @@ public final class ApplyParts<C, R> implements AutomaticEntries.Needs {
         durable == null ? null : new LightSnapshots(node, durable, pings, refCount);
     commands =
         new CommandApplier<>(application, node.loop(), restored, transaction, node.self(), gate);
+    StateMachineHooks.useHistory(stateMachine, this::historyAt);
     digests = new DigestScheduler(stateMachine, node, commands::last, digestParts);
     StateCapture capture =
         new StateCapture(node, stateMachine, commands, snapshots, callbacks, restored, light);
@@ -95,6 +101,13 @@ public final class ApplyParts<C, R> implements AutomaticEntries.Needs {
         lastSnapshot,
         meter,
         linger);
+  }
+
+  /** See {@link LogHistory#nameAt}. A command that awaits its outcome is not yet in the state. */
+  private @Nullable String historyAt(long index) {
+    StatePosition position = commands.position(node.group());
+    String name = index > position.index() ? null : node.core().nameIfComparable(index);
+    return name == null || position.cluster().isEmpty() ? null : position.cluster() + "/" + name;
   }
 
   /** Returns the way to the loop for the commands of the application. */
@@ -118,6 +131,11 @@ public final class ApplyParts<C, R> implements AutomaticEntries.Needs {
   /** Returns the room for further idempotency keys, or null if there is plenty. */
   public @Nullable KeyTableCapacity keyCapacity() {
     return commands.keyCapacity();
+  }
+
+  /** Returns the last event that no reader could get, or null. */
+  public @Nullable LostEvent lostEvent() {
+    return StateMachineHooks.lostEvent(stateMachine);
   }
 
   /** Returns whether the state contains limits of the idempotency keys. */

@@ -193,6 +193,7 @@ final class CommandApplier<C, R> {
   /** Lets the state machine do what is due before an entry of any kind. */
   void runTimers(LogEntry next) throws NodeFailure {
     begunIndex = next.index();
+    StateMachineHooks.beforeEntry(stateMachine, next.index(), version.current());
     try {
       timers.advanceTo(next.time());
     } catch (ClosedException e) {

@@ -217,6 +217,16 @@ public final class CoreHandle {
     }
   }
 
+  /** Names the fork and the term of an entry, or returns null as {@link #forkIfComparable} does. */
+  public @Nullable String nameIfComparable(long index) {
+    synchronized (core) {
+      long term = core.termAt(index);
+      OptionalLong fork =
+          term < 0 ? OptionalLong.empty() : forkIfComparable(new EntryId(index, term));
+      return fork.isPresent() ? Long.toHexString(fork.getAsLong()) + "/" + term : null;
+    }
+  }
+
   /** See {@link RaftCore#changeProgress}. */
   public @Nullable ChangeProgress changeProgress() {
     synchronized (core) {

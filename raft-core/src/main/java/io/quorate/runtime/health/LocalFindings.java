@@ -13,6 +13,7 @@ import io.quorate.model.GroupId;
 import io.quorate.model.Member;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
+import io.quorate.runtime.hook.LostEvent;
 import io.quorate.text.FindingKind;
 import io.quorate.text.LegacyPhrases;
 import io.quorate.text.Silence;
@@ -298,6 +299,16 @@ final class LocalFindings {
         verdict.isOut()
             ? "The other servers serve. Check the disk, the CPU and the network of " + self + "."
             : shared);
+  }
+
+  /** Returns the finding of a node whose readers have a gap for this event. */
+  Finding lostEvent(CoreStatus status, LostEvent event) {
+    return finding(
+        FindingKind.EVENT_LOST,
+        status,
+        nameOf(status.self()) + " has lost an event of entry " + FindingTexts.number(event.index())
+            + ": " + event.reason(),
+        "Repair the service. Until then, each such event makes all readers ask their queries again.");
   }
 
   /** Returns the finding of a leader whose service has failed to start for this reason. */

@@ -12,6 +12,7 @@ import io.quorate.model.RaftRole;
 import io.quorate.runtime.apply.ApplyParts;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.NodeContext;
+import io.quorate.runtime.hook.LostEvent;
 import io.quorate.runtime.metrics.SnapshotMeter;
 import io.quorate.runtime.rules.RulesSwitch;
 import io.quorate.runtime.worker.Durations;
@@ -36,6 +37,9 @@ public final class NodeHealth {
 
   /** Number of unapplied entries from which on a node that catches up shows its progress. */
   private static final int LONG_REPLAY = 100;
+
+  /** Time for which a lost event is a finding. */
+  private static final long LOST_EVENT_MILLIS = TimeUnit.MINUTES.toMillis(10);
 
   /** The words between a reason for not being ready and the progress of a replay. */
   static final String PROGRESS = "; it has applied ";
@@ -188,6 +192,10 @@ public final class NodeHealth {
       } else if (whyFailing != null) {
         findings.add(localFindings.snapshotFailed(status, whyFailing));
       }
+    }
+    LostEvent lost = apply.lostEvent();
+    if (lost != null && workers.clockMillis() - lost.time().toEpochMilli() < LOST_EVENT_MILLIS) {
+      findings.add(localFindings.lostEvent(status, lost));
     }
     if (status.role() == RaftRole.LEADER) {
       String whyNoService = whyServiceFails.get();

@@ -5,6 +5,7 @@ import io.quorate.Health;
 import io.quorate.model.Finding;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
+import io.quorate.runtime.hook.StateSize;
 import io.quorate.runtime.metrics.SyncMeter;
 import io.quorate.runtime.network.ServerContacts;
 import io.quorate.runtime.request.RecentShare;
@@ -43,6 +44,7 @@ public final class ServerHealth {
   private final SyncMeter syncs;
   private final Workers workers;
   private final FindingLog log = new FindingLog();
+  private final HeapMonitor heap = new HeapMonitor(Runtime.getRuntime().maxMemory());
   private final AllClearLog allClear;
   private final ServerContacts contacts;
   private final RecentShare timeouts = new RecentShare();
@@ -71,6 +73,15 @@ public final class ServerHealth {
 
   public AllClearLog allClear() {
     return allClear;
+  }
+
+  /** Takes the size of a group's state. It logs a lack of heap, because nobody may ask in time. */
+  public void onStateSize(GroupId group, StateSize size) {
+    heap.onSize(group, size);
+    Finding low = heap.find(transport.self());
+    if (low != null) {
+      log.onSeen(transport.self(), List.of(low), workers.nanoTime());
+    }
   }
 
   /** Returns the newest heartbeats of the other servers. */
@@ -203,6 +214,10 @@ public final class ServerHealth {
     Finding ofDisk = diskFinding();
     if (ofDisk != null) {
       findings.add(ofDisk);
+    }
+    Finding ofHeap = heap.find(transport.self());
+    if (ofHeap != null) {
+      findings.add(ofHeap);
     }
     try {
       findings.addAll(transport.findings());

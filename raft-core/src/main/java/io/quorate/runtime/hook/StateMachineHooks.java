@@ -68,6 +68,22 @@ public abstract class StateMachineHooks extends MeasuredState {
     return null;
   }
 
+  /** Takes the log of the node, before its first entry. */
+  protected void useHistory(LogHistory history) {}
+
+  /** Names the entry whose timers run next, and the cluster's version there. */
+  protected void beforeEntry(long index, int version) {}
+
+  /** Describes the events of the last entry, or returns null if the state machine has none. */
+  protected @Nullable String lastEvents() {
+    return null;
+  }
+
+  /** Returns the last event that no reader could get, or null. Any thread calls it. */
+  protected @Nullable LostEvent lostEvent() {
+    return null;
+  }
+
   /** Freezes the state for a digest, or returns null if only {@code digest()} can read it. */
   protected @Nullable FrozenDigest digestLater() {
     return null;
@@ -142,5 +158,32 @@ public abstract class StateMachineHooks extends MeasuredState {
   /** Calls {@link #testProbe()} if a state machine has it. */
   public static @Nullable Object testProbe(Object machine) {
     return machine instanceof StateMachineHooks hooks ? hooks.testProbe() : null;
+  }
+
+  /** Calls {@link #useHistory(LogHistory)} if a state machine has it. */
+  public static void useHistory(Object machine, LogHistory history) {
+    if (machine instanceof StateMachineHooks hooks) {
+      hooks.useHistory(history);
+    }
+  }
+
+  /**
+   * Calls {@link #beforeEntry(long, int)} if a state machine has it. A rehearsal calls this by its
+   * name.
+   */
+  public static void beforeEntry(Object machine, long index, int version) {
+    if (machine instanceof StateMachineHooks hooks) {
+      hooks.beforeEntry(index, version);
+    }
+  }
+
+  /** Calls {@link #lastEvents()} if a state machine has it. A rehearsal calls this by its name. */
+  public static @Nullable String lastEvents(Object machine) {
+    return machine instanceof StateMachineHooks hooks ? hooks.lastEvents() : null;
+  }
+
+  /** Calls {@link #lostEvent()} if a state machine has it. */
+  public static @Nullable LostEvent lostEvent(Object machine) {
+    return machine instanceof StateMachineHooks hooks ? hooks.lostEvent() : null;
   }
 }

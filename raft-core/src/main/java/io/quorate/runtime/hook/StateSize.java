@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.hook;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The estimated size of a state in the heap. Any thread may use it.
  *
@@ -21,5 +23,16 @@ public record StateSize(long jsonBytes, long heapBytes, long neededBytes) {
   /** Makes this the size of a state machine's state. */
   public void reportFor(MeasuredState machine) {
     machine.size = this;
+    Runnable listener = machine.onMeasured;
+    if (listener != null) {
+      listener.run();
+    }
+  }
+
+  /** Tells a listener of each new size of a state, on any thread. Null removes the listener. */
+  public static void watch(Object machine, @Nullable Runnable listener) {
+    if (machine instanceof MeasuredState measured) {
+      measured.onMeasured = listener;
+    }
   }
 }

@@ -4,6 +4,7 @@ package io.quorate.runtime.metrics;
 import io.quorate.RaftMetrics;
 import io.quorate.core.api.CoreStatus;
 import io.quorate.model.RaftRole;
+import io.quorate.runtime.hook.StateSize;
 import java.time.Duration;
 
 /** Reads the meters of one node, or of several nodes of one server, and adds them up. */
@@ -18,6 +19,7 @@ public final class MetricsCollector {
   private int leading;
   private int leaderless;
   private long followerLag;
+  private long stateBytes;
 
   /** Creates a measurement without nodes at this time. */
   public MetricsCollector(long now) {
@@ -66,7 +68,13 @@ public final class MetricsCollector {
         totals.elections.total(),
         leading,
         leaderless,
-        followerLag);
+        followerLag,
+        stateBytes);
+  }
+
+  /** Adds the size of a running node's state. */
+  public void add(StateSize size) {
+    stateBytes += size.heapBytes();
   }
 
   private static RaftMetrics.Latency latency(WorkMeter work, long[] recent) {

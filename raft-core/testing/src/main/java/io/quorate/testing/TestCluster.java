@@ -220,6 +220,11 @@ public final class TestCluster<C, R, S extends StateMachine<C, R>> implements Au
     return new TestNode<>(servers.node(id), this);
   }
 
+  /** Runs a task once this much virtual time has passed. */
+  void schedule(long nanos, Runnable task) {
+    time.at(time.now() + nanos, task);
+  }
+
   /** Returns the state machine of a running server. */
   public S stateMachine(NodeId id) {
     return servers.stateMachine(id);

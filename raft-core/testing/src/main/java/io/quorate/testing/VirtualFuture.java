@@ -4,6 +4,7 @@ package io.quorate.testing;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,18 @@ final class VirtualFuture<T> extends CompletableFuture<T> {
   @Override
   public <U> CompletableFuture<U> newIncompleteFuture() {
     return new VirtualFuture<>(cluster, null);
+  }
+
+  /** Runs asynchronous stages on the only thread, so that a seed repeats its run. */
+  @Override
+  public Executor defaultExecutor() {
+    return task -> cluster.schedule(0, task);
+  }
+
+  @Override
+  public CompletableFuture<T> completeOnTimeout(T value, long timeout, TimeUnit unit) {
+    cluster.schedule(unit.toNanos(timeout), () -> complete(value));
+    return this;
   }
 
   /** Cancels the future of the node too, which frees a watch. */

@@ -125,8 +125,8 @@ class MigrationTest {
   @Test
   @DisplayName("the manual shows this code")
   void guide() throws IOException {
-    String code =
-        CodeBlocks.codeOf("src/test/java/io/quorate/examples/database/MigrationTest.java");
+    String code = CodeBlocks.codeOf("src/test/java/io/quorate/examples/database/MigrationTest.java")
+        + CodeBlocks.codeOf("src/test/java/io/quorate/examples/events/DirectoryTest.java");
     assertThat(CodeBlocks.shownBy("docs/use/migrating.md"))
         .isNotEmpty()
         .allSatisfy(block -> assertThat(code).containsIgnoringWhitespaces(block));

@@ -48,6 +48,7 @@ public final class FormatWalk {
   private final ObjectMapper mapper;
   private final SerializationConfig config;
   private final TypeRules rules;
+  private final DeclaredType root;
   private final Function<Class<?>, @Nullable JavaType> results;
   private final Map<List<Object>, String> names = new HashMap<>();
   private final Map<String, Integer> uses = new HashMap<>();
@@ -64,6 +65,7 @@ public final class FormatWalk {
     mapper = json.mapper();
     config = mapper.getSerializationConfig();
     rules = new TypeRules(mapper);
+    root = json.declared();
     this.results = results;
   }
 
@@ -190,7 +192,7 @@ public final class FormatWalk {
         String place = path + "." + property.getInternalName();
         boolean isOpaque = (isCustom(member) && !onlyNamesContainer(member))
             || member.hasAnnotation(JsonTypeInfo.class);
-        note(isOpaque ? null : rules.ofProperty(bean, property), place);
+        note(isOpaque ? null : rules.ofProperty(bean, property, root), place);
         Since since = member.getAnnotation(Since.class);
         String line =
             property.getName() + ": " + (isOpaque ? "custom" : describe(member.getType(), place));

@@ -14,6 +14,7 @@ import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import io.quorate.json.format.mapper.DefaultValueFields;
 import io.quorate.json.format.mapper.MapKeys;
 import java.lang.reflect.Modifier;
+import java.util.Collection;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.SortedMap;
@@ -142,13 +143,23 @@ final class TypeRules {
   }
 
   @Nullable
-  String ofProperty(BeanDescription bean, BeanPropertyDefinition property) {
+  String ofProperty(BeanDescription bean, BeanPropertyDefinition property, DeclaredType root) {
     if (!property.couldDeserialize() && property.getPrimaryType().isContainerType()) {
       return property.getGetter().getFullName()
           + " has no field, so a restore would add its elements"
           + " a second time. Remove its @JsonProperty.";
     }
-    return DefaultValueFields.wrongInitializer(bean, property.getAccessor());
+    // An empty marked field is not written, so the check of a value misses what a restore makes of
+    // it.
+    Object first = DefaultValueFields.initialValue(bean, property.getAccessor());
+    DeclaredType type = root.of(property.getPrimaryType());
+    CollectionBehaviour restored = first instanceof Map || first instanceof Collection
+        ? type.restored(first instanceof Map)
+        : null;
+    String loss = first == null || restored == null
+        ? null
+        : CollectionBehaviour.beforeConversion(first).lossIn(restored, type);
+    return loss != null ? loss : DefaultValueFields.wrongInitializer(bean, property.getAccessor());
   }
 
   private static String nameOf(JavaType type) {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.quorate.json.format.CollectionBehaviour;
 import io.quorate.json.format.CollectionUnwrapper;
+import io.quorate.json.format.Layout;
 import io.quorate.json.format.NewValues;
 import io.quorate.json.format.Reflection;
 import io.quorate.json.format.mapper.Mappers;
@@ -16,11 +17,13 @@ import io.quorate.json.store.Tracked;
 import io.quorate.runtime.hook.Rules;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
@@ -31,8 +34,9 @@ import org.jspecify.annotations.Nullable;
  * rules, a stored collection also gets the class and the order that a restore would give it, and a
  * shared value gets a copy in each further place.
  *
- * <p>An object keeps its identity, unless it cannot be changed. A record is built anew, and every
- * reference to it among the new values is replaced.
+ * <p>A new object is stored as a copy, because it may come from the settings or a static field. It
+ * keeps its identity if an index may refer to it. A record is built anew, and every reference to it
+ * among the new values is replaced.
  */
 @SuppressWarnings("ReferenceEquality")
 final class Adoption {
@@ -45,6 +49,9 @@ final class Adoption {
 
   /** What each object has become. A whole state is a tree, so it needs only a few entries. */
   private final IdentityHashMap<Object, Object> adopted = new IdentityHashMap<>(4);
+
+  /** The replaced objects whose holders have not yet taken the replacements. */
+  private final List<Object> offered = new ArrayList<>(0);
 
   /** The work for the transient fields, which must find the stored values converted. */
   private final Deque<Runnable> later = new ArrayDeque<>(0);
@@ -59,6 +66,9 @@ final class Adoption {
    * Whether the present value lies in a collection that can have objects which no call has saved.
    */
   private boolean mayBeOld;
+
+  /** Whether the present value is part of a key, whose hash may be that of its identity. */
+  private boolean isInKey;
 
   Adoption(Places places, Pins pins, @Nullable References references) {
     this.places = places;
@@ -92,6 +102,16 @@ final class Adoption {
     boolean needsCopy = references != null && converts(place) && references.needsCopy(value);
     Object result = needsCopy && journal.isOld(value) ? value : adoptOnce(place, value, depth);
     return needsCopy ? copy(place, result, depth) : result;
+  }
+
+  /** Works like {@link #adopt} for the key of a map, or the element of a set. */
+  @Nullable
+  Object adoptKey(Place place, @Nullable Object key, int depth) {
+    boolean wasInKey = isInKey;
+    isInKey = true;
+    Object result = adopt(place, key, depth);
+    isInKey = wasInKey;
+    return result;
   }
 
   private void noteIfContainer(Place place, Object value) {
@@ -133,6 +153,9 @@ final class Adoption {
     mayBeOld = wasOld;
     if (result != value && !isConstant) {
       adopted.put(value, result);
+      if (references != null || places.hasTransients()) {
+        offered.add(value);
+      }
     }
     return result;
   }
@@ -169,7 +192,8 @@ final class Adoption {
     store.depth = depth + 1;
     if (!form.keys.isImmutable || !form.values.isImmutable) {
       store.replaceAll(
-          key -> adopt(form.keys, key, depth + 1), value -> adopt(form.values, value, depth + 1));
+          key -> adoptKey(form.keys, key, depth + 1),
+          value -> adopt(form.values, value, depth + 1));
     }
     store.setOwner(form);
   }
@@ -275,6 +299,7 @@ final class Adoption {
     }
     @Nullable Object[] parts = shape.read(value);
     @Nullable Object[] before = parts.clone();
+    int firstOffer = offered.size();
     boolean hasChanged = false;
     boolean hasConstants = false;
     for (int i = 0; i < parts.length; i++) {
@@ -290,7 +315,17 @@ final class Adoption {
       // The kept parts of a new object could lead back to it, and so keep it in memory.
       journal.keep(value, shape, mayBeOld ? before : Frozen.NEW);
     }
-    Object result = hasChanged ? withParts(form, value, parts, hasConstants, depth) : value;
+    Object result = needsOwnCopy(form, value)
+        ? shape.withFields(parts)
+        : hasChanged ? withParts(form, value, before, parts, hasConstants, depth) : value;
+    if (result == value && hasChanged) {
+      // An index must refer to what the state has, so a holder that stays as it is undoes them.
+      List<Object> settled = offered.subList(firstOffer, offered.size());
+      if (!shape.has(value, parts)) {
+        settled.forEach(each -> adopted.put(each, each));
+      }
+      settled.clear();
+    }
     for (int i = 0; shape.isWritable() && i < shape.fields.length; i++) {
       int field = i;
       if (!form.placeOf(i).isStored()
@@ -302,6 +337,19 @@ final class Adoption {
     return result;
   }
 
+  private boolean needsOwnCopy(Form form, Object value) {
+    return references != null
+        && converts(form.place)
+        && !mayBeOld
+        && !isInKey
+        && form.shape.contents == null
+        && form.shape.isWritable()
+        && form.layout().kind == Layout.Kind.OBJECT
+        && !form.layout().hasIdentity
+        && !pins.mayBeIndexed(value)
+        && !journal.isOld(value);
+  }
+
   /**
    * Gives an object its converted parts.
    *
@@ -309,7 +357,12 @@ final class Adoption {
    *     constant
    */
   private Object withParts(
-      Form form, Object value, @Nullable Object[] parts, boolean hasConstants, int depth) {
+      Form form,
+      Object value,
+      @Nullable Object[] before,
+      @Nullable Object[] parts,
+      boolean hasConstants,
+      int depth) {
     Shape shape = form.shape;
     boolean mayBeShared =
         hasConstants && references != null && converts(form.place) && form.layout().isValue;
@@ -336,6 +389,9 @@ final class Adoption {
         }
         // A restore keeps what the constructor has made, and cannot replace it either.
         Object part = made[i];
+        if (part != null) {
+          adopted.replace(before[i], part);
+        }
         if (part != null && !(part instanceof Tracked) && !form.placeOf(i).formOf(part).isValue) {
           var unused = new Adoption(places, pins, null)
               .ofParts(form.placeOf(i).formOf(part), part, depth + form.levels);

@@ -6,6 +6,8 @@ import static java.util.Objects.requireNonNull;
 import io.quorate.json.store.Store;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +30,13 @@ final class Changes {
 
     Addition in(Place other) {
       return new Addition(holder, position, other, value, depth);
+    }
+
+    /** Returns whether the holder may hash the value. */
+    boolean isKey() {
+      return position instanceof Store.Added added
+          ? added.isKey()
+          : container() instanceof Set || container() instanceof Map;
     }
   }
 

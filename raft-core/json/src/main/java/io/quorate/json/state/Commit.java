@@ -57,7 +57,10 @@ final class Commit {
       if (each.place().isStored() != areStored || check.references.isGone(each.container())) {
         continue;
       }
-      Object value = adoption.adopt(each.place(), each.value(), areStored ? each.depth() : 0);
+      int depth = areStored ? each.depth() : 0;
+      Object value = each.isKey()
+          ? adoption.adoptKey(each.place(), each.value(), depth)
+          : adoption.adopt(each.place(), each.value(), depth);
       if (value == null || value == each.value()) {
         continue;
       }

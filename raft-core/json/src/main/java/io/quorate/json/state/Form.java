@@ -60,8 +60,9 @@ final class Form implements Owner {
     if (layout != null) {
       layout.requireOpen();
     }
-    shape =
-        layout == null && places.outsiders.isOfOtherThreads(type) ? Shape.VALUE : Shape.of(sample);
+    boolean isForeign = layout == null && places.outsiders.isOfOtherThreads(type);
+    places.hasForeignHolders |= isForeign;
+    shape = isForeign ? Shape.VALUE : Shape.of(sample);
     isValue = shape.isValue || (layout != null && layout.isImmutable());
     isWrapper = CollectionUnwrapper.isWrapper(type);
     fields = new Place[shape.fields.length];

@@ -305,7 +305,7 @@ final class Journal {
     end();
   }
 
-  private boolean isStored(Store store) {
+  boolean isStored(Store store) {
     return requireNonNull(formOf(store)).place.isStored();
   }
 

@@ -45,7 +45,9 @@ final class Outsiders {
       return Queue.class.isAssignableFrom(type)
           && type.getPackageName().equals("java.util.concurrent");
     }
+    // Kotlin's "by lazy" has a volatile field, but its value belongs to the state.
     return type.getProtectionDomain() != application
+        && !type.getPackageName().equals("kotlin")
         && Reflection.hierarchy(type)
             .takeWhile(each -> !JdkValues.isOfJdk(each))
             .flatMap(each -> Stream.of(each.getDeclaredFields()))

@@ -29,6 +29,8 @@ final class Pins {
   private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>(4));
 
   /** Whether there is a view of the JDK, which does not tell the collection behind it. */
+  private final Set<Object> indexed = Collections.newSetFromMap(new IdentityHashMap<>(4));
+
   private boolean hasView;
 
   Pins(Places places, Predicate<Object> isOld) {
@@ -42,6 +44,11 @@ final class Pins {
   }
 
   /** Returns whether a view in this place is refused or replaced by a copy. */
+  /** Returns whether anything but the stored state may refer to a new object. */
+  boolean mayBeIndexed(Object value) {
+    return places.hasNestedTransients || places.hasForeignHolders || indexed.contains(value);
+  }
+
   private boolean isConverted(Place place) {
     return place.isStored() && places.journal.rules == Rules.CURRENT;
   }
@@ -55,6 +62,9 @@ final class Pins {
       return;
     }
     Form form = place.formOf(value);
+    if (!place.isStored() && !form.isValue) {
+      indexed.add(value);
+    }
     if (form.isValue
         || isOld.test(value)
         || (!place.isStored() && places.likelyFormOf(value) != form)) {

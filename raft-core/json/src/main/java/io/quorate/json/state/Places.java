@@ -40,6 +40,9 @@ final class Places {
    */
   boolean hasNestedTransients;
 
+  /** Whether a transient field has had an object that nothing enters, such as a library's cache. */
+  boolean hasForeignHolders;
+
   /** Whether a frozen state can read all stored objects so far. */
   volatile boolean canFreeze = true;
 

@@ -1,38 +1,81 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.json.state;
 
-import static java.util.Objects.requireNonNull;
-
 import io.quorate.json.format.JdkValues;
+import io.quorate.json.format.mapper.Mappers;
 import io.quorate.json.store.Store;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** What one call of a timer has done to the stored state. */
-public enum Progress {
-  /** It has changed nothing, or has only replaced values by equal ones. */
-  NONE,
+/** What the present call has done to the stored state. */
+final class Progress {
+  private Progress() {}
 
-  /** It has changed something. */
-  CHANGED,
-
-  /** It has left fewer elements in the collections, which it cannot do without end. */
-  SHRUNK;
-
-  static Progress of(Journal journal) {
-    boolean hasChanged = false;
-    long growth = 0;
+  /** Returns whether it has done more than to replace values by equal ones. */
+  static boolean hasChanged(Journal journal) {
     for (Store store : journal.written) {
-      if (requireNonNull(journal.formOf(store)).place.isStored()) {
-        growth += store.size() - store.markedSize();
-        hasChanged = hasChanged || growth != 0 || store.differsFromMark(Progress::isEqual);
+      if (journal.isStored(store)
+          && (store.size() != store.markedSize() || store.differsFromMark(Progress::isEqual))) {
+        return true;
       }
     }
-    for (Journal.Saved saved : journal.saved) {
-      hasChanged =
-          hasChanged || (saved.form().place.isStored() && saved.hasChanged() && hasChanged(saved));
+    return journal.saved.stream()
+        .anyMatch(
+            saved -> saved.form().place.isStored() && saved.hasChanged() && hasChanged(saved));
+  }
+
+  /**
+   * Returns 0 if it has left fewer elements in the collections, which it cannot do without end.
+   * Otherwise returns 1, plus the elements that it has removed.
+   */
+  static long effort(Journal journal) {
+    Changes changes = new Changes(journal);
+    Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+    long removed = 0;
+    for (Changes.Removal each : changes.removals) {
+      removed += elementsOf(each.place(), each.value(), seen, 0);
     }
-    return growth < 0 ? SHRUNK : hasChanged ? CHANGED : NONE;
+    // What has moved counts on both sides.
+    seen = Collections.newSetFromMap(new IdentityHashMap<>());
+    long growth = -removed;
+    for (Changes.Addition each : changes.additions) {
+      growth += elementsOf(each.place(), each.value(), seen, 0);
+    }
+    for (Store store : journal.written) {
+      long change = journal.isStored(store) ? store.size() - store.markedSize() : 0;
+      growth += change;
+      removed += Math.max(0, -change);
+    }
+    boolean isCounted = journal.saved.stream()
+        .noneMatch(saved ->
+            saved.form().place.isStored() && isContainer(saved.object()) && saved.hasChanged());
+    return growth < 0 && isCounted ? 0 : 1 + removed;
+  }
+
+  /** Counts the elements of all collections in a value, each once, because it may have a cycle. */
+  private static long elementsOf(Place place, @Nullable Object value, Set<Object> seen, int depth) {
+    if (value == null || !place.isStored() || depth > Mappers.MAX_DEPTH || !seen.add(value)) {
+      return 0;
+    }
+    long[] count = {
+      value instanceof Map<?, ?> map
+          ? map.size()
+          : value instanceof Collection<?> all ? all.size() : 0
+    };
+    place
+        .formOf(value)
+        .forEachStored(
+            value, (where, part) -> count[0] += elementsOf(where, part, seen, depth + 1));
+    return count[0];
+  }
+
+  private static boolean isContainer(Object value) {
+    return value instanceof Map || value instanceof Collection;
   }
 
   private static boolean hasChanged(Journal.Saved saved) {

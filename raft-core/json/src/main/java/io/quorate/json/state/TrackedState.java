@@ -157,9 +157,14 @@ public final class TrackedState<S> {
     end();
   }
 
-  /** Returns what the present call has done so far. */
-  public Progress progress() {
-    return Progress.of(journal);
+  /** Returns whether the present call has changed the stored state so far. */
+  public boolean hasChanged() {
+    return Progress.hasChanged(journal);
+  }
+
+  /** See {@link Progress#effort}. */
+  public long effort() {
+    return Progress.effort(journal);
   }
 
   private void end() {

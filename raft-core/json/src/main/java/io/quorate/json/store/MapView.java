@@ -351,7 +351,8 @@ class MapView<K, V> extends AbstractMap<K, V> {
       @Override
       public Entry<K, V> next() {
         Pair pair = nextPair();
-        return new WritingEntry<>(MapView.this, store.keyOut(pair.key(), last), valueOf(pair));
+        return new WritingEntry<>(
+            MapView.this, store, store.keyOut(pair.key(), last), valueOf(pair));
       }
     };
   }

@@ -22,6 +22,9 @@ public abstract sealed class Store implements Tracked.Source permits TreeStore, 
   final Kind kind;
   Owner owner = Owner.NONE;
 
+  /** Counts the writes, and may wrap around. */
+  int writes;
+
   /** Number of JSON levels that enclose the elements. The owner keeps it. */
   public int depth;
 
@@ -179,6 +182,7 @@ public abstract sealed class Store implements Tracked.Source permits TreeStore, 
   public abstract Store excerpt(Collection<@Nullable Object> keys, Owner owner);
 
   final void noteWrite(@Nullable Object key, @Nullable Object value) {
+    writes++;
     owner.beforeWrite(this);
     if (key != null) {
       owner.onStored(key);

@@ -142,6 +142,7 @@ final class TableMapView<K, V> extends AbstractMap<K, V> {
         Entry::getKey,
         entry -> new WritingEntry<>(
             this,
+            store,
             store.keyOut(entry.getKey(), -1),
             store.valueOut(entry.getKey(), entry.getValue())));
   }

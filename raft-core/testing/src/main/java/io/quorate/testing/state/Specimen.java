@@ -9,6 +9,7 @@ import io.quorate.StatePosition;
 import io.quorate.TimedStateMachine;
 import io.quorate.model.Bytes;
 import io.quorate.runtime.apply.Timers;
+import io.quorate.runtime.hook.StateMachineHooks;
 import io.quorate.runtime.worker.LargeStack;
 import java.io.ByteArrayInputStream;
 import java.io.Closeable;
@@ -63,10 +64,15 @@ final class Specimen<C, R> implements Closeable {
     return StatePosition.of("check", entry.index(), entry.term(), entry.version());
   }
 
+  private void fireTimers(Entry<C> entry) {
+    StateMachineHooks.beforeEntry(machine, entry.index(), entry.version());
+    new Timers(machine).advanceTo(entry.time().toEpochMilli());
+  }
+
   /** Fires the timers that are due, applies a copy of the command, and returns the outcome. */
   @Nullable
   Object apply(Entry<C> entry) throws Exception {
-    new Timers(machine).advanceTo(entry.time().toEpochMilli());
+    fireTimers(entry);
     C command = codec.decode(codec.encode(entry.command()));
     Object outcome;
     try {
@@ -90,7 +96,7 @@ final class Specimen<C, R> implements Closeable {
 
   /** Applies a command that counts as failed, and returns whether it is refused again. */
   boolean refuses(Entry<C> entry) throws Exception {
-    new Timers(machine).advanceTo(entry.time().toEpochMilli());
+    fireTimers(entry);
     try {
       machine.apply(entry);
       return false;
@@ -107,7 +113,7 @@ final class Specimen<C, R> implements Closeable {
 
   /** Passes a failed command as a server does that knows its outcome. */
   void leaveOut(Entry<C> entry) throws Exception {
-    new Timers(machine).advanceTo(entry.time().toEpochMilli());
+    fireTimers(entry);
     endBatch(after(entry));
   }
 

@@ -152,8 +152,17 @@ public final class DefaultValueFields extends DeserializationProblemHandler {
     }
   }
 
-  /** Returns why the first value of a field does not fit its mark, or null. */
+  /** Returns why a marked field must not start as it does, or null. */
   public static @Nullable String wrongInitializer(BeanDescription bean, AnnotatedMember field) {
+    Object first = initialValue(bean, field);
+    String mark = field.hasAnnotation(Since.class) ? "@Since" : "@OmitIfUnused";
+    return isUnused(first)
+        ? null
+        : field.getFullName() + " has " + mark + ", so it must start as null, 0, false or empty";
+  }
+
+  /** Returns what the initializer gives a marked field, or null. */
+  public static @Nullable Object initialValue(BeanDescription bean, AnnotatedMember field) {
     if (!isMarked(field)
         || bean.findDefaultConstructor() == null
         || bean.isRecordType()
@@ -161,10 +170,7 @@ public final class DefaultValueFields extends DeserializationProblemHandler {
       return null;
     }
     field.fixAccess(true);
-    String mark = field.hasAnnotation(Since.class) ? "@Since" : "@OmitIfUnused";
-    return isUnused(field.getValue(bean.instantiateBean(true)))
-        ? null
-        : field.getFullName() + " has " + mark + ", so it must start as null, 0, false or empty";
+    return field.getValue(bean.instantiateBean(true));
   }
 
   /** Returns whether a value is an empty {@code Optional}, or one of its primitive forms. */

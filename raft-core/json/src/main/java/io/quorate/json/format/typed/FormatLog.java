@@ -2,6 +2,7 @@
 package io.quorate.json.format.typed;
 
 import io.quorate.json.TypedService;
+import io.quorate.runtime.hook.LostEvent;
 import io.quorate.text.LogLimit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -10,6 +11,9 @@ import org.slf4j.LoggerFactory;
 public final class FormatLog {
   private static final Logger LOG = LoggerFactory.getLogger(TypedService.class);
   private static final LogLimit LOST_RESULTS = new LogLimit();
+
+  private static final LogLimit LOST_EVENTS = new LogLimit();
+  private static final LogLimit READERS = new LogLimit();
 
   private FormatLog() {}
 
@@ -26,5 +30,23 @@ public final class FormatLog {
         command.getName(),
         cause.getMessage(),
         end));
+  }
+
+  /** Says why all readers have a gap. */
+  public static void onLostEvent(LostEvent event) {
+    LOST_EVENTS.log(
+        end -> LOG.warn("an event of entry {} is lost: {}{}", event.index(), event.reason(), end));
+  }
+
+  /** Says why this process has a gap. */
+  public static void onUnreadableEvent(Throwable cause) {
+    READERS.log(
+        end -> LOG.warn("this release cannot read an event: {}{}", cause.getMessage(), end));
+  }
+
+  /** Says why a mirror is no longer current. Its owner may never look at the future. */
+  public static void onFollowingEnded(Throwable cause) {
+    READERS.log(
+        end -> LOG.warn("follow() has ended, and its listeners get nothing more" + end, cause));
   }
 }

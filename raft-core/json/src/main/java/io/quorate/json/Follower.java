@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.json;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import io.quorate.NodeStoppedException;
+import io.quorate.NotLeaderException;
+import io.quorate.OverloadedException;
+import io.quorate.ReadTimeoutException;
+import io.quorate.UnavailableException;
+import io.quorate.concurrent.RequestFuture;
+import io.quorate.json.format.typed.FormatLog;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One call of {@link Caller#follow}: a chain of requests, of which one is open at a time.
+ *
+ * @param <R> type of the query's result
+ * @param <E> type of the events
+ */
+final class Follower<R extends @Nullable Object, E> {
+  private static final Duration WAIT = Duration.ofSeconds(30);
+  private static final long PAUSE_MILLIS = 200;
+
+  /** A reader has at most one task at a time, and idle threads end. */
+  private static final Executor READERS = Executors.newCachedThreadPool(task -> {
+    Thread thread = new Thread(task, "quorate-events");
+    thread.setDaemon(true);
+    return thread;
+  });
+
+  private final Supplier<CompletableFuture<Listing<R>>> listings;
+  private final BiFunction<String, Duration, CompletableFuture<Events<E>>> events;
+  private final Consumer<? super R> onResult;
+  private final Consumer<? super E> onEvent;
+  private final CompletableFuture<Void> ended;
+  private volatile CompletableFuture<?> open;
+
+  /** The place of the listeners, or null if they need the query's result. */
+  private @Nullable String cursor;
+
+  Follower(
+      Supplier<CompletableFuture<Listing<R>>> listings,
+      BiFunction<String, Duration, CompletableFuture<Events<E>>> events,
+      Consumer<? super R> onResult,
+      Consumer<? super E> onEvent) {
+    this.listings = listings;
+    this.events = events;
+    this.onResult = onResult;
+    this.onEvent = onEvent;
+    CompletableFuture<Listing<R>> first = listings.get();
+    open = first;
+    ended = first.newIncompleteFuture();
+    var unused = ended.whenComplete((nothing, failure) -> open.cancel(false));
+    await(first, this::onListed);
+  }
+
+  /**
+   * Returns the threads on which readers decode and listen, because the thread that completes a
+   * request may be the one that applies commands. A test in virtual time keeps its only thread.
+   */
+  static Executor executorFor(CompletableFuture<?> request) {
+    return request instanceof RequestFuture ? READERS : request.defaultExecutor();
+  }
+
+  CompletableFuture<Void> ended() {
+    return ended;
+  }
+
+  private void ask() {
+    String from = cursor;
+    if (from == null) {
+      await(listings.get(), this::onListed);
+    } else {
+      await(events.apply(from, WAIT), this::onEvents);
+    }
+  }
+
+  private void onListed(Listing<R> listing) {
+    cursor = listing.cursor();
+    onResult.accept(listing.result());
+  }
+
+  private void onEvents(Events<E> next) {
+    cursor = next.cursor();
+    next.all().stream().takeWhile(any -> !ended.isDone()).forEach(onEvent);
+  }
+
+  private <T> void await(CompletableFuture<T> request, Consumer<T> onAnswer) {
+    open = request;
+    if (ended.isDone()) {
+      request.cancel(false);
+      return;
+    }
+    var unused = request.whenCompleteAsync(
+        (answer, failure) -> {
+          try {
+            if (ended.isDone()) {
+              return;
+            } else if (failure == null) {
+              onAnswer.accept(answer);
+              ask();
+            } else {
+              recover(failure);
+            }
+          } catch (Throwable e) {
+            end(e);
+          }
+        },
+        executorFor(request));
+  }
+
+  private void recover(Throwable failure) {
+    if (failure instanceof MissedEventsException) {
+      cursor = null;
+    } else if (!isPassing(failure)) {
+      end(failure);
+      return;
+    }
+    // The pause also keeps a reader that cannot keep up from asking its query without a break.
+    await(
+        ended.<Boolean>newIncompleteFuture().completeOnTimeout(true, PAUSE_MILLIS, MILLISECONDS),
+        any -> {});
+  }
+
+  private static boolean isPassing(Throwable failure) {
+    return failure instanceof UnavailableException
+        || failure instanceof ReadTimeoutException
+        || failure instanceof OverloadedException
+        || failure instanceof NotLeaderException;
+  }
+
+  private void end(Throwable failure) {
+    if (ended.completeExceptionally(failure) && !(failure instanceof NodeStoppedException)) {
+      FormatLog.onFollowingEnded(failure);
+    }
+  }
+}
