@@ -143,6 +143,7 @@ public final class Caller<S> {
     return new Follower<R, E>(
             () -> list(query),
             (cursor, wait) -> events(type, cursor, wait),
+            route::mayRetry,
             requireNonNull(onResult, "onResult"),
             requireNonNull(onEvent, "onEvent"))
         .ended();

@@ -4,9 +4,6 @@ package io.quorate.json;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.quorate.NodeStoppedException;
-import io.quorate.NotLeaderException;
-import io.quorate.OverloadedException;
-import io.quorate.ReadTimeoutException;
 import io.quorate.UnavailableException;
 import io.quorate.concurrent.RequestFuture;
 import io.quorate.json.format.typed.FormatLog;
@@ -16,6 +13,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +36,7 @@ final class Follower<R extends @Nullable Object, E> {
 
   private final Supplier<CompletableFuture<Listing<R>>> listings;
   private final BiFunction<String, Duration, CompletableFuture<Events<E>>> events;
+  private final Predicate<Throwable> mayRetry;
   private final Consumer<? super R> onResult;
   private final Consumer<? super E> onEvent;
   private final CompletableFuture<Void> ended;
@@ -49,10 +48,12 @@ final class Follower<R extends @Nullable Object, E> {
   Follower(
       Supplier<CompletableFuture<Listing<R>>> listings,
       BiFunction<String, Duration, CompletableFuture<Events<E>>> events,
+      Predicate<Throwable> mayRetry,
       Consumer<? super R> onResult,
       Consumer<? super E> onEvent) {
     this.listings = listings;
     this.events = events;
+    this.mayRetry = mayRetry;
     this.onResult = onResult;
     this.onEvent = onEvent;
     CompletableFuture<Listing<R>> first = listings.get();
@@ -120,7 +121,7 @@ final class Follower<R extends @Nullable Object, E> {
   private void recover(Throwable failure) {
     if (failure instanceof MissedEventsException) {
       cursor = null;
-    } else if (!isPassing(failure)) {
+    } else if (!mayRetry.test(failure)) {
       end(failure);
       return;
     }
@@ -130,15 +131,12 @@ final class Follower<R extends @Nullable Object, E> {
         any -> {});
   }
 
-  private static boolean isPassing(Throwable failure) {
-    return failure instanceof UnavailableException
-        || failure instanceof ReadTimeoutException
-        || failure instanceof OverloadedException
-        || failure instanceof NotLeaderException;
-  }
+
 
   private void end(Throwable failure) {
-    if (ended.completeExceptionally(failure) && !(failure instanceof NodeStoppedException)) {
+    boolean isClosed =
+        failure instanceof NodeStoppedException || failure instanceof UnavailableException;
+    if (ended.completeExceptionally(failure) && !isClosed) {
       FormatLog.onFollowingEnded(failure);
     }
   }

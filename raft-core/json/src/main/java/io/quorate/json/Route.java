@@ -4,9 +4,13 @@ package io.quorate.json;
 import static io.quorate.ReadConsistency.LINEARIZABLE;
 
 import io.quorate.Applied;
+import io.quorate.NotLeaderException;
+import io.quorate.OverloadedException;
 import io.quorate.Query;
 import io.quorate.RaftNode;
 import io.quorate.ReadConsistency;
+import io.quorate.ReadTimeoutException;
+import io.quorate.UnavailableException;
 import io.quorate.model.Bytes;
 import io.quorate.transport.netty.RaftClient;
 import java.time.Duration;
@@ -34,6 +38,14 @@ interface Route<S> {
   CompletableFuture<Bytes> list(TypedQuery<S, ?> query, @Nullable Duration timeout);
 
   CompletableFuture<Optional<Bytes>> events(String cursor, Duration timeout);
+
+  /** Returns whether a later request may succeed after this failure. */
+  default boolean mayRetry(Throwable failure) {
+    return failure instanceof UnavailableException
+        || failure instanceof ReadTimeoutException
+        || failure instanceof OverloadedException
+        || failure instanceof NotLeaderException;
+  }
 
   record Local<S>(RaftNode<TypedCommand<S, ?>, Bytes> node, TypedStateMachine<S> machine)
       implements Route<S> {
@@ -117,6 +129,11 @@ interface Route<S> {
     @Override
     public CompletableFuture<Optional<Bytes>> events(String cursor, Duration timeout) {
       return client.watch(TypedService.EVENTS, cursor, timeout);
+    }
+
+    @Override
+    public boolean mayRetry(Throwable failure) {
+      return !client.isClosed() && Route.super.mayRetry(failure);
     }
 
     private CompletableFuture<Bytes> ask(

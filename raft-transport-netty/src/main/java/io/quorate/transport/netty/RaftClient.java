@@ -516,6 +516,11 @@ public final class RaftClient<C, R> implements AutoCloseable {
     client.close();
   }
 
+  /** Returns whether this client is closed, so that a retry is useless. */
+  public boolean isClosed() {
+    return client.isClosed();
+  }
+
   /**
    * The description of a client. Set at least one server. Not safe for use by several threads.
    *

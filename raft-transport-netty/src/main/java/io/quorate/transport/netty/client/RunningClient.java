@@ -86,6 +86,8 @@ public final class RunningClient {
   /** The part of {@link #bytes} that belongs to watches, which wait without being a backlog. */
   private final AtomicLong watchBytes = new AtomicLong();
 
+  private volatile boolean isClosed;
+
   private final NetworkThread network;
   private final ScheduledExecutorService tlsThreads;
   private final TlsLayer tls;
@@ -395,8 +397,13 @@ public final class RunningClient {
     return result;
   }
 
+  public boolean isClosed() {
+    return isClosed || network.isClosing();
+  }
+
   /** Fails the open calls, and stops the threads if they are its own. */
   public void close() {
+    isClosed = true;
     if (owner != null) {
       try {
         network.loop().execute(this::endAll);
