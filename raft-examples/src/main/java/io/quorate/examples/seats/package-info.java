@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The service that {@code docs/use/seat-reservations.md} explains. */
+/** The service that {@code raft-examples/README.md} explains. */
 @NullMarked
 package io.quorate.examples.seats;
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class SeatGuideTest {
   @Test
   void theGuideShowsCodeOfTheService() throws IOException {
-    assertShowsCodeOf("docs/use/seat-reservations.md", "main", "test");
+    assertShowsCodeOf("raft-examples/README.md", "main", "test");
   }
 
   @Test
@@ -39,8 +39,7 @@ class SeatGuideTest {
 
   @Test
   void theCommandOfTheGuideHasEveryOptionThatAServerNeeds() throws IOException {
-    String commands =
-        String.join("", CodeBlocks.commandsOf(Path.of("../docs/use/seat-reservations.md")));
+    String commands = String.join("", CodeBlocks.commandsOf(Path.of("README.md")));
     Matcher command = Pattern.compile("(?s)seats\\.SeatServer (.*?) &").matcher(commands);
     assertThat(command.find()).isTrue();
     Options options = Options.parse(command.group(1).replace("$i", "1").split("[\\s\\\\]+"));
