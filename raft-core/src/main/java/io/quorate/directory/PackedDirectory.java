@@ -4,6 +4,7 @@ package io.quorate.directory;
 import io.quorate.concurrent.BackgroundSync;
 import io.quorate.model.UnknownFormatException;
 import io.quorate.spi.StorageDirectory;
+import io.quorate.spi.disk.PrivateFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -126,6 +127,7 @@ public final class PackedDirectory {
     CheckedInputStream checked = new CheckedInputStream(source, new CRC32C());
     DataInputStream in = new DataInputStream(checked);
     List<Path> directories = new ArrayList<>(List.of(Files.createDirectory(root)));
+    PrivateFiles.restrict(root);
     try {
       readTitle(in);
       byte[] buffer = new byte[BUFFER_BYTES];

@@ -2,6 +2,7 @@
 package io.quorate.snapshot;
 
 import io.quorate.model.Bytes;
+import io.quorate.spi.disk.PrivateFiles;
 import io.quorate.text.FileErrors;
 import java.io.IOException;
 import java.io.InputStream;
@@ -36,7 +37,7 @@ record DigestFile(Path path) {
         return;
       }
       try (FileChannel file =
-          FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+          PrivateFiles.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
         FileBytes.write(file, digests.asByteBuffer(), 0);
         file.truncate(digests.size());
       }

@@ -77,6 +77,11 @@ final class FileNames {
     return RECEIVED.matcher(name).matches();
   }
 
+  /** Returns whether a file that outlasts a start tells something about a state. */
+  static boolean hasContent(String name) {
+    return isPublished(name) || isReceived(name) || isDigests(name);
+  }
+
   static boolean isCreated(String name) {
     return CREATED.matcher(name).matches();
   }

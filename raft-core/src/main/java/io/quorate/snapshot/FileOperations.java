@@ -3,6 +3,7 @@ package io.quorate.snapshot;
 
 import io.quorate.concurrent.BackgroundSync;
 import io.quorate.spi.StorageDirectory;
+import io.quorate.spi.disk.PrivateFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -22,7 +23,7 @@ class FileOperations {
 
   /** Opens a file for reading and writing. Creates the file if it does not exist. */
   FileChannel openForWriting(Path file) throws IOException {
-    return FileChannel.open(
+    return PrivateFiles.open(
         file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
   }
 

@@ -7,6 +7,7 @@ import io.quorate.model.GroupId;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.spi.StorageDirectory;
 import io.quorate.spi.StoredSnapshot;
+import io.quorate.spi.disk.PrivateFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -81,6 +82,7 @@ final class SnapshotDirectory implements AutoCloseable {
     try {
       SnapshotDirectory directory = new SnapshotDirectory(path, files, lock);
       DirectoryScan.run(path, files).forEach(directory::put);
+      DirectoryScan.named(path, FileNames::hasContent).forEach(PrivateFiles::restrict);
       DirectoryScan.named(path, FileNames::isReceived)
           .forEach(part -> directory.parts.add(String.valueOf(part.getFileName())));
       return directory;

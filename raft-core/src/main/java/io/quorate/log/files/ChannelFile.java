@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.log.files;
 
+import io.quorate.spi.disk.PrivateFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.AsynchronousFileChannel;
@@ -36,7 +37,7 @@ public final class ChannelFile implements OpenLogFile {
   }
 
   static ChannelFile open(Path file, OpenOption... options) throws IOException {
-    FileChannel fast = FileChannel.open(file, options);
+    FileChannel fast = PrivateFiles.open(file, options);
     try {
       return new ChannelFile(fast, AsynchronousFileChannel.open(file, options));
     } catch (IOException | RuntimeException | Error e) {

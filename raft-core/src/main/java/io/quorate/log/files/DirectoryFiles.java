@@ -4,6 +4,7 @@ package io.quorate.log.files;
 import io.quorate.spi.StorageDirectory;
 import io.quorate.spi.disk.DirectorySearch;
 import io.quorate.spi.disk.DiskLayout;
+import io.quorate.spi.disk.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -48,7 +49,9 @@ public final class DirectoryFiles implements LogFiles {
     StorageDirectory.create(directory);
     StorageDirectory lock = StorageDirectory.lock(directory);
     try {
-      return new DirectoryFiles(directory, lock, reservedBytes);
+      DirectoryFiles files = new DirectoryFiles(directory, lock, reservedBytes);
+      files.names().forEach(name -> PrivateFiles.restrict(directory.resolve(name)));
+      return files;
     } catch (IOException e) {
       try (lock) {
         throw e;
