@@ -3,10 +3,12 @@ package io.quorate.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.cli.Quorate;
 import io.quorate.examples.counter.CounterMain;
 import io.quorate.fixtures.Await;
 import io.quorate.fixtures.ChildProcess;
 import io.quorate.fixtures.Jvm;
+import io.quorate.transport.netty.loopback.LoopbackPorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -64,6 +66,7 @@ class PageTest {
       aLaggingFollower(cluster);
       aPausedFollower(cluster);
       aKilledLeader(cluster);
+      aToolThatStartsLate(cluster);
       aLostQuorum(cluster);
       aToolThatHangsAndEnds(cluster);
     }
@@ -122,6 +125,22 @@ class PageTest {
     assertThat(cluster.process(leader).output()).contains("replays the entries 1 to ");
   }
 
+  /** The new tool has the same port, and so only another token. */
+  private void aToolThatStartsLate(ShownCluster cluster) throws IOException {
+    String follower = page.await(".server .name", "n[23](?= · follower)");
+    cluster.process(follower).close();
+    page.await(barOf(follower), "silent for ([4-9]|\\d\\d) s");
+    String port = "" + page.number("Number(location.port)");
+    cluster.process("ui").close();
+    ChildProcess next = cluster.tool(Jvm.quick(), "ui", "--port=" + port);
+    page.await(".stale h1", "This address is outdated");
+    page.open(next);
+    String silence = page.await(barOf(follower), "(?<=silent for at least )\\d+");
+    assertThat(Integer.parseInt(silence)).isGreaterThanOrEqualTo(4);
+    cluster.start(follower);
+    page.await("h1", WHOLE);
+  }
+
   /** The tool was given only the address of n1. */
   private void aLostQuorum(ShownCluster cluster) throws IOException {
     cluster.process("n1").close();
@@ -130,6 +149,8 @@ class PageTest {
     page.inspect("lost-quorum");
     cluster.process("n3").close();
     page.await("h1", "no server answers");
+    page.await("#headline:has(.bad)", "no server answers");
+    page.await(".finding.bad .kind", "^(no-answer\\|?){3}$");
     page.await("#age", "Data is \\d+ s old");
     page.inspect("silent-cluster");
     cluster.start("n2");
@@ -141,12 +162,44 @@ class PageTest {
   private void aToolThatHangsAndEnds(ShownCluster cluster) throws Exception {
     cluster.signal("ui", "STOP");
     page.await("h1", "is unknown");
+    page.await("#age", "Data is ([7-9]|\\d\\d) s old");
     cluster.signal("ui", "CONT");
+    page.await("#events", "This tool did not watch for");
+    page.await(".lane.unknown", "Not watched for");
+    page.await(".rate strong", "^\\d");
+    assertThat(page.number(
+            "document.querySelector('.rate .line').getAttribute('d').split('M').length - 1"))
+        .as("parts of the line")
+        .isGreaterThan(1);
     page.await("h1", "is serving");
     cluster.process("ui").close();
     page.await(".stale h1", "is unknown: quorate ui does not answer");
     page.await("#age", "Data is [1-9]\\d* s old");
     page.inspect("ended-tool");
+  }
+
+  @Test
+  void startsBeforeItsServerAndNoticesThatItWasReplaced() throws Exception {
+    String address = LoopbackPorts.reserveAddress();
+    ProcessBuilder server =
+        Jvm.quick().running(Quorate.class, "server", "--dev", "--set=transport.listen=" + address);
+    try (ChildProcess tool = ChildProcess.start(
+        Jvm.quick().running(Quorate.class, "ui", "--cluster=development", "--server=" + address),
+        directory.resolve("ui.log"))) {
+      page.open(tool);
+      page.await(".finding.bad", Pattern.quote(address) + " does not answer");
+      try (ChildProcess first = ChildProcess.start(server, directory.resolve("first.log"))) {
+        page.await("header", "(?s)is serving.*Identity");
+        assertThat(first.output()).contains("NOT FOR PRODUCTION");
+      }
+      page.await("h1", "no server answers");
+      try (ChildProcess second = ChildProcess.start(server, directory.resolve("second.log"))) {
+        page.await("h1", "was replaced by another cluster");
+        page.await("#events", "The cluster was replaced");
+        assertThat(page.text(".finding .kind")).as(second.output()).isEqualTo("replaced");
+        assertThat(page.text("#events li:first-child")).doesNotContain("All is well");
+      }
+    }
   }
 
   @Test
@@ -188,6 +241,10 @@ class PageTest {
           .isLessThan(800);
       page.click(".cell[data-group='1']");
       page.await("#servers h2", "group 1$");
+      page.driver.findElement(By.id("choice")).sendKeys(Keys.BACK_SPACE, "00");
+      page.await("#servers .head", "group 0It is serving");
+      page.click(".cell[data-group='1']");
+      page.await("#servers h2", "group 1$");
 
       ids.subList(2, 5).forEach(id -> cluster.process(id).close());
       page.await(".finding.warn", "1 other server knows no leader");
@@ -217,6 +274,13 @@ class PageTest {
     assertThat(page.number("document.querySelectorAll('#locks img, #locks b').length"))
         .isZero();
     page.await("#findings", "2 wait for.*If the holder has crashed");
+    page.driver.navigate().refresh();
+    page.await("#findings", Pattern.quote("--group 1 '" + MARKUP.replace("'", "'\\''") + "' "));
+    page.resize(667, 375, 1);
+    assertThat(
+            page.number(
+                "Math.min(...[...document.querySelectorAll('td:first-child')].map(e => e.offsetWidth))"))
+        .isGreaterThan(500);
     assertThat(page.driver.getTitle()).startsWith("orders");
     page.inspect("locks");
   }

@@ -9,6 +9,7 @@ import io.quorate.transport.netty.loopback.LoopbackPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,15 +50,11 @@ final class ShownCluster implements AutoCloseable {
   }
 
   /** Runs a command of the tool, which knows only the address of the first server. */
-  ChildProcess tool(Jvm jvm, String command) throws IOException {
-    return run(
-        command,
-        jvm.running(
-            Quorate.class,
-            command,
-            "--cluster=orders",
-            "--timeout=50",
-            "--server=" + addresses.get(ids.get(0))));
+  ChildProcess tool(Jvm jvm, String command, String... options) throws IOException {
+    List<String> words = new ArrayList<>(List.of(
+        command, "--cluster=orders", "--timeout=50", "--server=" + addresses.get(ids.get(0))));
+    words.addAll(List.of(options));
+    return run(command, jvm.running(Quorate.class, words.toArray()));
   }
 
   private ChildProcess run(String name, ProcessBuilder command) throws IOException {

@@ -23,6 +23,12 @@ final class OutsiderMain {
   private static final Pattern SENTENCE =
       Pattern.compile("\"sentence\":\\s*\"(" + Cluster.NAME + " [^\"]*)");
 
+  private static final Pattern URL = Pattern.compile("(http://\\S+)\\R(?![\\s\\S]*http://)");
+
+  /** The standard output of each thread that runs a command. */
+  private static final ThreadLocal<ByteArrayOutputStream> OUTPUT =
+      ThreadLocal.withInitial(ByteArrayOutputStream::new);
+
   private OutsiderMain() {}
 
   /**
@@ -36,30 +42,40 @@ final class OutsiderMain {
         .timeout(Duration.parse(args[2]))
         .build();
     Recorder.startLoad(client::propose, () -> client.query(Recorder.READ));
+    OutputStream ofThread = new OutputStream() {
+      @Override
+      public void write(int next) {
+        OUTPUT.get().write(next);
+      }
+    };
+    System.setOut(new PrintStream(ofThread, true, UTF_8));
+    ByteArrayOutputStream ofPage = new ByteArrayOutputStream();
+    Recorder.repeat(1_000, () -> {
+      OUTPUT.set(ofPage);
+      Quorate.run("ui", "--cluster", Cluster.NAME, "--server", servers, "--port", args[1]);
+    });
     Recorder.repeat(
         1_000,
-        () -> Quorate.run("ui", "--cluster", Cluster.NAME, "--server", servers, "--port", args[1]));
-    Recorder.repeat(1_000, () -> readPage(args[1]));
+        () -> URL.matcher(ofPage.toString(UTF_8)).results().forEach(url -> readPage(url.group(1))));
     Recorder.repeat(2_000, () -> runStatus(servers));
     System.in.transferTo(OutputStream.nullOutputStream());
     Runtime.getRuntime().halt(0);
   }
 
-  private static void readPage(String port) {
-    try (InputStream in =
-        URI.create("http://127.0.0.1:" + port + "/state").toURL().openStream()) {
+  private static void readPage(String url) {
+    try (InputStream in = URI.create(url + "state").toURL().openStream()) {
       Matcher sentence = SENTENCE.matcher(new String(in.readAllBytes(), UTF_8));
       if (sentence.find()) {
         Recorder.print("page", sentence.group(1));
       }
     } catch (IOException e) {
-      Recorder.print("no page", e); // It may not listen yet. A silent page never counts as true.
+      Recorder.print("no page", e); // A silent page never counts as true.
     }
   }
 
   private static void runStatus(String servers) {
     ByteArrayOutputStream output = new ByteArrayOutputStream();
-    System.setOut(new PrintStream(output, true, UTF_8));
+    OUTPUT.set(output);
     Quorate.run("status", "--json", "--cluster", Cluster.NAME, "--server", servers);
     Matcher sentence = SENTENCE.matcher(output.toString(UTF_8));
     if (sentence.find()) {

@@ -6,11 +6,17 @@ import io.quorate.cli.ui.ClusterMonitor;
 import io.quorate.cli.ui.PageServer;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
+import io.quorate.text.LegacyPhrases;
+import io.quorate.text.Silence;
 import io.quorate.transport.netty.RaftClient;
+import io.quorate.transport.netty.overview.LiveOverview;
+import io.quorate.transport.netty.overview.Overview;
 import io.quorate.transport.netty.tool.ToolClient;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -30,8 +36,7 @@ public final class UiCommand extends ClusterCommand {
       names = "--bind",
       paramLabel = "HOST",
       defaultValue = "127.0.0.1",
-      description =
-          "Interface of the page. Beyond loopback, the page's address contains a random token, and the traffic is not encrypted. Default: 127.0.0.1.")
+      description = "Interface of the page, whose traffic is not encrypted. Default: 127.0.0.1.")
   private String host;
 
   @Option(
@@ -58,9 +63,11 @@ public final class UiCommand extends ClusterCommand {
           "this command needs the module jdk.httpserver: use a full JDK, or start Java with --add-modules jdk.httpserver");
     }
     GroupId only = isGroupNamed() ? group() : null;
-    var unused = overview(client, only); // It explains a wrong name, group or certificate.
-    var monitor =
-        new ClusterMonitor(cluster(), tool.liveOverview(only), tool.identities(), allowsStopped);
+    LiveOverview live = tool.liveOverview(only);
+    if (!isDown(live.next(List.of()).overview())) {
+      var unused = overview(client, only); // It explains a wrong name, group or certificate.
+    }
+    var monitor = new ClusterMonitor(cluster(), live, tool.identities(), allowsStopped);
     try (PageServer page = new PageServer(address, monitor.routes())) {
       output.print(Map.of("url", page.url()), "The page of " + cluster() + " is at " + page.url());
       boolean hasFailed = false;
@@ -75,6 +82,16 @@ public final class UiCommand extends ClusterCommand {
         }
       }
     }
+  }
+
+  /** Returns whether no server answers, not even with a refusal. */
+  private static boolean isDown(Overview overview) {
+    return overview.addresses().isEmpty()
+        && overview.unanswered().stream()
+            .map(Overview.Unanswered::reason)
+            .noneMatch(why -> LegacyPhrases.refusesHandshake(why)
+                || why.contains("TLS")
+                || Set.of(Silence.WRONG_SERVER, Silence.CERTIFICATE).contains(Silence.of(why)));
   }
 
   private InetSocketAddress address() {

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the servers at its own pace, and gives every page the result of the last round. */
@@ -26,6 +25,9 @@ public final class ClusterMonitor {
 
   /** Number of groups up to which there are two rounds a second, and not one. */
   private static final int FEW_GROUPS = 100;
+
+  /** Time between two rounds from which on the tool does not claim to have watched. */
+  private static final long GAP_MILLIS = 5_000;
 
   /** The result of a round, which never changes. */
   private record Frame(
@@ -39,13 +41,16 @@ public final class ClusterMonitor {
   private final LiveOverview live;
   private final ListedIdentities identities;
   private final boolean allowsStopped;
-  private final long startedAt = System.nanoTime();
+  private final Stopwatch stopwatch = new Stopwatch(System::nanoTime, System::currentTimeMillis);
   private final GroupTracker tracker = new GroupTracker();
   private final Timeline timeline = new Timeline();
   private final EventList events = new EventList();
   private final LockLists locks;
   private long dueAt;
-  private long answeredAt;
+
+  /** Time of the last round with an answer, or -1. */
+  private long answeredAt = -1;
+
   private volatile Frame frame;
 
   /**
@@ -86,10 +91,22 @@ public final class ClusterMonitor {
   private Frame round(@Nullable ClusterSample before) throws InterruptedException {
     long begunAt = now();
     RelayRound.Result result = live.next(tracker.configurations());
+    if (now() - begunAt
+        > GAP_MILLIS) { // This process has paused, so the answers are of no one time.
+      begunAt = now();
+      result = live.next(tracker.configurations());
+    }
     Overview overview = result.overview();
+    boolean isAfterGap = before != null && begunAt - before.time() > GAP_MILLIS;
+    if (isAfterGap) {
+      tracker.onGap();
+    }
     ClusterSample sample = tracker.next(overview, begunAt, now());
     dueAt = begunAt + (sample.groups().size() <= FEW_GROUPS ? 500 : 1_000);
-    if (before != null) {
+    if (before != null && isAfterGap) {
+      timeline.add(Timeline.Span.unseen(before.time(), sample.time()));
+      events.addGap(before, sample);
+    } else if (before != null) {
       timeline.add(Timeline.Span.between(before, sample));
       events.add(before, sample);
     }
@@ -110,6 +127,9 @@ public final class ClusterMonitor {
     Collection<GroupView> groups = sample.groups().values();
     List<Notice> notices =
         new ArrayList<>(Notice.ofGroups(groups, result.overview().silent()));
+    if (groups.isEmpty()) {
+      result.overview().unanswered().forEach(given -> notices.add(Notice.of(given)));
+    }
     notices.addAll(Notice.ofView(result, identities.disagreement(null), allowsStopped));
     for (ChangeSummary change : ChangeSummary.of(result.overview())) {
       notices.add(new Notice(
@@ -121,6 +141,15 @@ public final class ClusterMonitor {
     }
     notices.sort(Comparator.comparing(Notice::level));
     Headline headline = Headline.of(cluster, groups, notices);
+    boolean isReplaced =
+        identities.areReplacements(result.overview().addresses().values());
+    if (isReplaced) {
+      notices.clear();
+      notices.add(Notice.REPLACED);
+      headline = new Headline(
+          Level.BAD, cluster + " was replaced by another cluster.", headline.summary());
+    }
+    events.addVerdict(sample, headline.level(), isReplaced);
     var json = object("cluster", cluster, "time", sample.time(), "answeredAt", answeredAt);
     json.put("level", headline.level());
     json.put("sentence", headline.sentence());
@@ -129,6 +158,7 @@ public final class ClusterMonitor {
     json.put("findings", notices.stream().limit(MAX_NOTICES).map(Notice::toJson).toList());
     json.put("findingCount", notices.size());
     json.put("silentSince", sample.silentSince());
+    json.put("silentLonger", tracker.silentLonger());
     json.put(
         "events",
         events.events().stream()
@@ -170,6 +200,6 @@ public final class ClusterMonitor {
   }
 
   private long now() {
-    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedAt);
+    return stopwatch.millis();
   }
 }

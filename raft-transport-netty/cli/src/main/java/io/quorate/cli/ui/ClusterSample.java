@@ -38,6 +38,13 @@ record ClusterSample(
         .toList();
   }
 
+  Set<NodeId> members() {
+    Set<NodeId> members = new TreeSet<>();
+    configurations().forEach(configuration -> members.addAll(configuration.members()));
+    return members;
+  }
+
+  /** Returns the members, and the other servers that answer. */
   Set<NodeId> servers() {
     Set<NodeId> servers = new TreeSet<>();
     groups.values().forEach(group -> group.members().forEach(member -> servers.add(member.id())));

@@ -18,6 +18,7 @@ import java.util.TreeSet;
 /** The last changes of leaders, silences of servers, findings and pauses of writes, in words. */
 final class EventList {
   static final int MAX_EVENTS = 50;
+  private static final String WELL = "All is well.";
 
   /** A pause begins with the last commit if that is this recent, since its cause shows later. */
   private static final long BUSY_MILLIS = 8_000;
@@ -45,7 +46,53 @@ final class EventList {
   private int mostPaused;
   private boolean isPauseCertain;
 
+  /** Whether the pause had begun when the tool began to watch. */
+  private boolean isPauseLonger;
+
+  private Level level = Level.GOOD;
+  private boolean isReplaced;
+
+  /** Notes a time without samples, across which nothing is compared but the leaders and members. */
+  void addGap(ClusterSample before, ClusterSample now) {
+    if (mostPaused > 0) {
+      isPauseLonger = true;
+      endPause(before, before);
+    }
+    busyAt = -BUSY_MILLIS;
+    findingsDueAt.values().removeIf(dueAt -> dueAt > before.time());
+    note(now, "This tool did not watch for " + (now.time() - before.time()) / 1_000 + " s.");
+    addMembers(before, now);
+    addLeaders(before, now);
+  }
+
+  /** Notes a change of the headline. */
+  void addVerdict(ClusterSample now, Level next, boolean replaced) {
+    if (replaced && !isReplaced) {
+      note(now, "The cluster was replaced.");
+    } else if (next == Level.GOOD
+        && level != Level.GOOD
+        && (events.isEmpty() || !events.getFirst().text.equals(WELL))) {
+      note(now, WELL);
+    }
+    level = next;
+    isReplaced = replaced;
+  }
+
+  private void addMembers(ClusterSample before, ClusterSample now) {
+    Set<NodeId> former = before.members();
+    Set<NodeId> present = now.members();
+    if (!former.isEmpty() && !present.isEmpty()) {
+      present.stream()
+          .filter(id -> !former.contains(id))
+          .forEach(id -> note(now, id + " was added."));
+      former.stream()
+          .filter(id -> !present.contains(id))
+          .forEach(id -> note(now, id + " was removed."));
+    }
+  }
+
   void add(ClusterSample before, ClusterSample now) {
+    addMembers(before, now);
     for (NodeId server : now.servers()) {
       boolean isSilent = now.silentSince().containsKey(server);
       if (isSilent != before.silentSince().containsKey(server)) {
@@ -57,14 +104,6 @@ final class EventList {
     addFindings(before, now);
     addLeaders(before, now);
     addPause(before, now);
-    if (isWell(now) && !isWell(before)) {
-      note(now, "All is well.");
-    }
-  }
-
-  private static boolean isWell(ClusterSample sample) {
-    return !sample.groups().isEmpty()
-        && sample.groups().values().stream().allMatch(group -> group.level() == Level.GOOD);
   }
 
   private void addFindings(ClusterSample before, ClusterSample now) {
@@ -116,23 +155,34 @@ final class EventList {
     List<GroupView> paused = now.paused();
     if (!paused.isEmpty()) {
       if (mostPaused == 0) {
+        isPauseLonger = before.groups().isEmpty() || !before.paused().isEmpty();
         pausedAt = before.time() - busyAt < BUSY_MILLIS ? busyAt : before.time();
+        pausedAt = before.groups().isEmpty() ? now.time() : pausedAt;
       }
       mostPaused = Math.max(mostPaused, paused.size());
       isPauseCertain |= paused.stream().anyMatch(group -> group.level() == Level.BAD);
     } else if (mostPaused > 0 && !now.groups().isEmpty()) {
-      long seconds = Math.max(1, Math.round((now.time() - pausedAt) / 1_000.0));
-      note(
-          now,
-          (isPauseCertain ? "Writes paused" : "Writes may have paused") + " for about " + seconds
-              + " s" + where(mostPaused, now) + ".");
-      mostPaused = 0;
-      isPauseCertain = false;
+      endPause(before, now);
     }
     roundsWithCommits = now.commitsSince(before) > 0 ? roundsWithCommits + 1 : 0;
     if (roundsWithCommits > 0) {
       busyAt = roundsWithCommits >= BUSY_ROUNDS ? now.time() : -BUSY_MILLIS;
     }
+  }
+
+  private void endPause(ClusterSample lastPaused, ClusterSample now) {
+    long seconds = isPauseLonger
+        ? (lastPaused.time() - pausedAt) / 1_000
+        : Math.max(1, Math.round((now.time() - pausedAt) / 1_000.0));
+    if (seconds > 0) {
+      note(
+          now,
+          (isPauseCertain ? "Writes paused" : "Writes may have paused")
+              + (isPauseLonger ? " for at least " : " for about ") + seconds + " s"
+              + where(mostPaused, now) + ".");
+    }
+    mostPaused = 0;
+    isPauseCertain = false;
   }
 
   private static String where(int groups, ClusterSample now) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.cli.ui;
 
+import io.quorate.cli.status.ClusterStatus;
 import io.quorate.cli.status.MemberState;
 import io.quorate.cli.status.ReportHistory;
 import io.quorate.model.ClusterConfiguration;
@@ -10,9 +11,12 @@ import io.quorate.transport.netty.overview.Overview;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Follows the groups and the silent servers from one overview to the next. */
 final class GroupTracker {
@@ -24,6 +28,17 @@ final class GroupTracker {
   private final Map<GroupId, List<NodeId>> reporters = new HashMap<>();
   private List<ClusterConfiguration> configurations = List.of();
   private ClusterSample last = new ClusterSample(0, new TreeMap<>(), Map.of());
+
+  /** The silent servers whose last answer this tool has not seen. */
+  private final Set<NodeId> silentLonger = new TreeSet<>();
+
+  private Set<NodeId> answered = Set.of();
+
+  /** Forgets since when servers are silent, because they may have answered meanwhile. */
+  void onGap() {
+    last = new ClusterSample(last.time(), last.groups(), Map.of());
+    answered = Set.of();
+  }
 
   ClusterSample next(Overview overview, long now, long endedAt) {
     history.add(overview, now, endedAt);
@@ -55,18 +70,42 @@ final class GroupTracker {
         .forEach((id, reports) -> reporters.put(
             id, reports.stream().map(report -> report.status().self()).toList()));
     Map<NodeId, Long> silentSince = new TreeMap<>();
-    for (GroupView group : groups.values()) {
-      group.members().stream()
-          .map(MemberState::id)
-          .filter(isSilent)
-          .forEach(server ->
-              silentSince.put(server, last.silentSince().getOrDefault(server, last.time())));
+    for (NodeId server : new ClusterSample(now, groups, Map.of()).servers()) {
+      if (!isSilent.test(server)) {
+        continue;
+      }
+      if (last.silentSince().containsKey(server) || answered.contains(server)) {
+        silentSince.put(server, last.silentSince().getOrDefault(server, last.time()));
+      } else {
+        silentSince.put(server, now - silenceAtLeaders(server, overview));
+        silentLonger.add(server);
+      }
     }
+    silentLonger.retainAll(silentSince.keySet());
+    answered = overview.addresses().keySet().stream()
+        .filter(isSilent.negate())
+        .collect(Collectors.toSet());
     last = new ClusterSample(now, groups, silentSince);
     if (last.configurations().stream().anyMatch(members -> !members.isEmpty())) {
       configurations = last.configurations();
     }
     return last;
+  }
+
+  /** Returns the shortest time that a leader has measured. A quiescent one measures none. */
+  private static long silenceAtLeaders(NodeId server, Overview overview) {
+    return overview.groups().values().stream()
+        .flatMap(reports -> ClusterStatus.best(reports).followers().stream())
+        .filter(
+            follower -> follower.id().equals(server) && !follower.silentFor().isZero())
+        .mapToLong(follower -> follower.silentFor().toMillis())
+        .min()
+        .orElse(0);
+  }
+
+  /** Returns the servers that may have been silent for longer than the last sample says. */
+  List<NodeId> silentLonger() {
+    return List.copyOf(silentLonger);
   }
 
   /** Returns whether it is too early to tell that the waiting work gets done. */

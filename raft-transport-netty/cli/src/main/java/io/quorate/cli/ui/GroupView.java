@@ -162,7 +162,9 @@ record GroupView(
   Level levelOf(Finding finding) {
     ClusterConfiguration configuration = members.get(0).members();
     List<NodeId> answering = answering(members);
-    if (service.state() != Availability.State.DOWN
+    if (answering.isEmpty()) {
+      return Level.BAD;
+    } else if (service.state() != Availability.State.DOWN
         || SplitBrain.isQuorum(answering, configuration)) {
       return Level.of(finding);
     } else if (configuration.isVoter(finding.server()) && !answering.contains(finding.server())) {
@@ -176,7 +178,7 @@ record GroupView(
         .filter(finding -> finding.server().equals(server))
         .map(this::levelOf)
         .min(Comparator.naturalOrder())
-        .orElse(Level.GOOD);
+        .orElse(service.equals(Availability.UNSEEN) ? Level.BAD : Level.GOOD);
   }
 
   Map<String, @Nullable Object> toJson() {

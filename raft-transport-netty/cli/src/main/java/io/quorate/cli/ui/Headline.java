@@ -20,6 +20,10 @@ record Headline(Level level, String sentence, ServiceSummary summary) {
     long problems =
         notices.stream().filter(notice -> notice.level().isProblem()).count();
     Level level = summary.isServing() && problems > 0 ? Level.WARN : Level.of(summary.state());
+    if (level == Level.UNKNOWN
+        && notices.stream().anyMatch(notice -> notice.level() == Level.BAD)) {
+      level = Level.BAD;
+    }
     return new Headline(level, summary.sentence(name, problems), summary);
   }
 }

@@ -31,6 +31,12 @@ import org.jspecify.annotations.Nullable;
  * @param groups groups that have it, or none if it is about the tool's view of the cluster
  */
 record Notice(Level level, String kind, String problem, String advice, List<GroupId> groups) {
+  static final Notice REPLACED = new Notice(
+      Level.BAD,
+      "replaced",
+      "The servers have another identity than before, so they may lack the earlier data.",
+      "If you have restored or replaced the cluster, start this tool again. Otherwise check the servers' volumes.");
+
   private record Key(String kind, String subject) {
     /** The servers that miss a leader share a notice, unless they need different advice. */
     Key(Finding finding) {
@@ -66,6 +72,15 @@ record Notice(Level level, String kind, String problem, String advice, List<Grou
       }
     }
     return merged.values().stream().map(all -> of(all, silent)).toList();
+  }
+
+  /** Returns the notice about a given address while no member is known. */
+  static Notice of(Overview.Unanswered given) {
+    return new Notice(
+        Level.BAD,
+        FindingKind.NO_ANSWER.id(),
+        given.address() + " does not answer (" + given.reason() + ").",
+        adviceOn(Silence.of(given.reason())));
   }
 
   /** The way in which the tool's own request has failed tells a dead server from a paused one. */

@@ -28,10 +28,9 @@ import java.util.regex.Pattern;
  * Serves the files of the page and its JSON. Only this class needs the module
  * {@code jdk.httpserver}.
  *
- * <p>A foreign site can point its own name at 127.0.0.1, and so read from this port through the
- * operator's browser. On loopback, the server therefore accepts only the names of loopback, with
- * any port, because a tunnel may change that. Elsewhere it cannot know its names, and every path
- * begins with a random token.
+ * <p>Every path begins with a random token, because the page shows what only an operator may read.
+ * A foreign site can point its own name at 127.0.0.1, so on loopback the server also accepts only
+ * the names of loopback, with any port, because a tunnel may change that.
  */
 public final class PageServer implements AutoCloseable {
   /** A source of JSON. */
@@ -59,7 +58,7 @@ public final class PageServer implements AutoCloseable {
   public PageServer(InetSocketAddress address, Map<String, Route> routes) throws IOException {
     this.routes = routes;
     this.host = address.getAddress();
-    this.root = host.isLoopbackAddress() ? "/" : "/" + newToken() + "/";
+    this.root = "/" + newToken() + "/";
     // Without these limits, a browser that vanishes in a request would keep a thread for ever.
     System.getProperties().putIfAbsent("sun.net.httpserver.maxReqTime", "30");
     System.getProperties().putIfAbsent("sun.net.httpserver.maxRspTime", "30");

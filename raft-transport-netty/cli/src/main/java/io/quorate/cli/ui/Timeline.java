@@ -19,9 +19,20 @@ final class Timeline {
    * A stretch of time. A merged span keeps the highest lag and every pause.
    *
    * @param leads for each leader, the milliseconds of its leadership, averaged over the groups
+   * @param unseen milliseconds in which the tool did not watch
    */
   record Span(
-      long from, long to, long commits, long lag, boolean isPaused, Map<NodeId, Double> leads) {
+      long from,
+      long to,
+      long commits,
+      long lag,
+      boolean isPaused,
+      Map<NodeId, Double> leads,
+      long unseen) {
+    static Span unseen(long from, long to) {
+      return new Span(from, to, 0, 0, false, Map.of(), to - from);
+    }
+
     static Span between(ClusterSample before, ClusterSample now) {
       Map<NodeId, Double> leads = new TreeMap<>();
       long lag = 0;
@@ -40,7 +51,8 @@ final class Timeline {
           now.commitsSince(before),
           lag,
           !now.paused().isEmpty(),
-          leads);
+          leads,
+          0);
     }
 
     Span plus(Span next) {
@@ -52,15 +64,17 @@ final class Timeline {
           commits + next.commits,
           Math.max(lag, next.lag),
           isPaused || next.isPaused,
-          sum);
+          sum,
+          unseen + next.unseen);
     }
 
     Map<String, @Nullable Object> toJson() {
-      double millis = (double) Math.max(1, to - from);
+      double millis = (double) Math.max(1, to - from - unseen);
       Map<NodeId, Long> percent = new TreeMap<>();
       leads.forEach((server, led) -> percent.put(server, Math.round(100 * led / millis)));
       var json = object("from", from, "to", to, "lag", lag, "isPaused", isPaused, "leads", percent);
       json.put("rate", 1_000 * commits / millis);
+      json.put("unseen", unseen);
       return json;
     }
   }

@@ -14,7 +14,8 @@ export function headline({level, sentence}, name) {
 }
 
 export function facts(state, verdict) {
-  if (verdict.isStale) return 'Everything below is the last known state. Check that the tool still runs.';
+  if (verdict.isStale) return 'Everything below is the last known state.';
+  if (state.groupCount === 0) return 'The members are unknown.';
   const all = state.grid.filter(row => row.leader).length;
   const answering = all - Object.keys(state.silentSince).length;
   const hasMany = state.groupCount > 1;

@@ -19,6 +19,9 @@ const MAX_FINDINGS = 5;
 
 const isBlocking = row => row.kind === 'handle' && row.waiters > 0 && row.leaseLeft > LONG_LEASE_MILLIS;
 
+/** Quotes a name for a shell, and keeps the CLI from taking it for an option. */
+const argument = name => `${name.startsWith('-') ? '-- ' : ''}'${name.replaceAll("'", "'\\''")}'`;
+
 /** Returns a finding for each lock whose waiters would wait for long if its holder had died. */
 export function lockFindings({rows = [], group}) {
   return rows.filter(isBlocking).slice(0, MAX_FINDINGS).map(({name, holder, waiters, leaseLeft, token}) => ({
@@ -26,7 +29,7 @@ export function lockFindings({rows = [], group}) {
     kind: 'long-lease',
     problem: `${number(waiters)} ${waiters === 1 ? 'waits' : 'wait'} for ${name}, `
       + `which ${holder || 'its holder'} can keep for another ${duration(leaseLeft)}.`,
-    advice: `If the holder has crashed, run quorate lock release NAME ${token} --group ${group}. `
+    advice: `If the holder has crashed, run quorate lock release --group ${group} ${argument(name)} ${token}. `
       + 'The cluster cannot tell whether it still runs, so make sure first, or two may work at once.',
   }));
 }

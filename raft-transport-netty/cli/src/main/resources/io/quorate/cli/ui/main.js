@@ -2,7 +2,7 @@
 // Holds the state of the page, and connects the tool, the user and the panels.
 import {render} from './dom.js';
 import {events, findings} from './findings.js';
-import {judge} from './freshness.js';
+import {judge, REFUSED} from './freshness.js';
 import {groups, neighbour} from './groups.js';
 import {age, facts, headline} from './header.js';
 import {lockFindings, locks} from './locks.js';
@@ -54,7 +54,7 @@ function nextQuery() {
 }
 
 function onState(answer, elapsed, query) {
-  hasFailed = !answer;
+  hasFailed = answer === REFUSED ? REFUSED : !answer;
   if (answer?.state) {
     state = answer.state;
     shown = query;
@@ -75,7 +75,7 @@ function choose(group) {
   wanted.group = $('#choice').value = group;
 }
 
-$('#choice').addEventListener('input', event => wanted.group = event.target.value.trim());
+$('#choice').addEventListener('input', event => wanted.group = event.target.value.trim().replace(/^0+(?=\d)/, ''));
 $('main').addEventListener('click', event => {
   const group = event.target.closest('[data-group]')?.dataset.group;
   if (group) {
@@ -95,7 +95,11 @@ $('#range').addEventListener('click', event => {
   wanted.range = event.target.value ?? wanted.range;
   for (const button of $('#range').children) button.setAttribute('aria-pressed', button.value === wanted.range);
 });
-$('#locks-card').addEventListener('toggle', () => onLocks({note: 'Asking the servers…'}));
+$('#locks-card').addEventListener('toggle', event => {
+  history.replaceState(null, '', event.target.open ? '#locks-card' : location.pathname);
+  onLocks({note: 'Asking the servers…'});
+});
+$('#locks-card').open = location.hash === '#locks-card';
 document.addEventListener('visibilitychange', drawHeader);
 
 setInterval(drawHeader, 500);

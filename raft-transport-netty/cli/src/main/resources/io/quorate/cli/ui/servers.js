@@ -12,9 +12,10 @@ export function servers(state, wantedGroup) {
   if (!group) return [h('h2', {}, 'Servers'), h('p', {class: 'quiet'}, 'No server reports a group.')];
   const hasMany = state.groupCount > 1;
   const silences = new Map(Object.entries(state.silentSince));
+  const bound = id => state.silentLonger.includes(id) ? 'at least ' : '';
   const members = group.members.map(member => ({
     ...member,
-    absence: silences.has(member.id) ? `silent for ${duration(state.time - silences.get(member.id))}` : 'group not running',
+    absence: silences.has(member.id) ? `silent for ${bound(member.id)}${duration(state.time - silences.get(member.id))}` : 'group not running',
   }));
   const size = Math.max(1, Math.min(group.commit, Math.max(MIN_WINDOW, ...members.map(member => 2 * member.lag))));
   const width = index => `${Math.max(0, Math.min(100, 100 - 100 * (group.commit - index) / size))}%`;

@@ -235,6 +235,49 @@ class HeadlineTest {
     assertThat(pauseAfter(1, 1, 1, 1, 1, 0, 0, 0, 0, 0, 1)).contains("about 1 s");
   }
 
+  @Test
+  void aPauseWhoseBeginningOrEndWasNotSeenHasOnlyALowerBound() {
+    EventList events = new EventList();
+    GroupView lost = group(0, null, "b");
+    events.add(sample(0, lost), sample(15_000, lost));
+    events.addGap(sample(15_000, lost), sample(47_000, lost));
+    events.add(sample(47_000, lost), sample(50_000, lost));
+    events.add(sample(50_000, lost), sample(50_500, group(0, "b", "b c")));
+    assertThat(events.events())
+        .map(EventList.Event::text)
+        .containsExactly(
+            "Writes paused for at least 3 s.",
+            "This tool did not watch for 32 s.",
+            "Writes paused for at least 15 s.");
+  }
+
+  @Test
+  void aSilenceThatPrecedesTheToolHasTheLeadersFigure() {
+    unheard = ids("c");
+    GroupTracker tracker = new GroupTracker();
+    var running = Map.of(GroupId.FIRST, List.of(report(THREE.get(0), THREE.get(0))));
+    assertThat(tracker.next(overview("a b", running), 100, 100).silentSince())
+        .isEqualTo(Map.of(THREE.get(2), -8_900L));
+    assertThat(tracker.next(overview("a", running), 600, 600).silentSince())
+        .containsEntry(THREE.get(1), 100L);
+    assertThat(tracker.silentLonger()).isEqualTo(ids("c"));
+  }
+
+  @Test
+  void aReplacementHasAnEventForEachServer() {
+    EventList events = new EventList();
+    ClusterSample before = sample(0, group(0, "a", "a b c"));
+    members = ClusterConfiguration.ofVoters(ids("a b d"));
+    ClusterSample after = sample(500, group(0, "a", "a b d"));
+    events.add(before, after);
+    for (Level level : List.of(Level.WARN, Level.GOOD, Level.WARN, Level.GOOD)) {
+      events.addVerdict(after, level, false);
+    }
+    assertThat(events.events())
+        .map(event -> event.times() + " " + event.text())
+        .containsExactly("1 All is well.", "1 c was removed.", "1 d was added.");
+  }
+
   /** Returns the event of a brief failover that follows rounds with these numbers of commits. */
   private String pauseAfter(int... commits) {
     EventList events = new EventList();

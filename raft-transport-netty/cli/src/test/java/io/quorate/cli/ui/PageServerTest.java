@@ -12,6 +12,8 @@ import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PageServerTest {
   private static PageServer on(String host) throws IOException {
@@ -30,26 +32,30 @@ class PageServerTest {
   @Test
   void onLoopbackItServesOnlyItsOwnNamesAndFiles() throws IOException {
     try (PageServer server = on("127.0.0.1")) {
-      assertThat(send(server, "GET /", "localhost:9")).contains("default-src 'none'", "<title>");
-      assertThat(send(server, "GET /state?a=1&b", "[::1]")).endsWith("{\"a\":\"1\",\"b\":\"\"}");
+      String root = URI.create(server.url()).getPath();
+      assertThat(send(server, "GET " + root, "localhost:9"))
+          .contains("default-src 'none'", "<title>");
+      assertThat(send(server, "GET " + root + "state?a=1&b", "[::1]"))
+          .endsWith("{\"a\":\"1\",\"b\":\"\"}");
       for (String foreign : List.of("other.example", "127.0.0.1.other.example", "")) {
-        assertThat(send(server, "GET /state", foreign)).startsWith("HTTP/1.1 403");
+        assertThat(send(server, "GET " + root + "state", foreign)).startsWith("HTTP/1.1 403");
       }
-      assertThat(send(server, "POST /state", "localhost")).startsWith("HTTP/1.1 405");
-      for (String path : List.of("/PageServer.class", "/../ui/main.js", "/none.js")) {
-        assertThat(send(server, "GET " + path, "localhost")).startsWith("HTTP/1.1 404");
+      assertThat(send(server, "POST " + root + "state", "localhost")).startsWith("HTTP/1.1 405");
+      for (String path : List.of("PageServer.class", "../ui/main.js", "none.js")) {
+        assertThat(send(server, "GET " + root + path, "localhost")).startsWith("HTTP/1.1 404");
       }
     }
   }
 
-  @Test
-  void beyondLoopbackEveryPathNeedsTheToken() throws IOException {
-    try (PageServer server = on("0.0.0.0")) {
+  @ParameterizedTest
+  @CsvSource({"127.0.0.1, localhost", "0.0.0.0, ops.example"})
+  void everyPathNeedsTheToken(String address, String name) throws IOException {
+    try (PageServer server = on(address)) {
       String root = URI.create(server.url()).getPath();
       assertThat(root).matches("/[0-9a-f]{32}/");
-      assertThat(send(server, "GET " + root + "state", "ops.example")).startsWith("HTTP/1.1 200");
+      assertThat(send(server, "GET " + root + "state", name)).startsWith("HTTP/1.1 200");
       String bare = root.substring(0, root.length() - 1);
-      assertThat(send(server, "GET " + bare, "ops.example"))
+      assertThat(send(server, "GET " + bare, name))
           .startsWith("HTTP/1.1 302")
           .contains("Location: " + root.substring(1) + "\r\n");
       for (String path : List.of(

@@ -166,4 +166,10 @@ public final class ListedIdentities {
         .findFirst()
         .orElse(null);
   }
+
+  /** Returns whether all of these servers have replaced those that first named an identity. */
+  public synchronized boolean areReplacements(Collection<NodeAddress> servers) {
+    return !servers.isEmpty()
+        && servers.stream().map(disagreements::get).allMatch(all -> all != null && !all.isEmpty());
+  }
 }
