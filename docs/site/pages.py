@@ -21,6 +21,7 @@ OTHER_PAGES = {
     "manual.md": DOCS / "README.md",
     "examples.md": ROOT / "raft-examples/README.md",
     "benchmark.md": ROOT / "raft-examples/benchmark/README.md",
+    "scenarios.md": ROOT / "raft-examples/checkers/README.md",
     "vulnerabilities.md": ROOT / ".github/SECURITY.md",
 }
 

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * for a failure. Exits with 0 if all scenarios passed, with 1 if one failed, and with 2 if the
  * arguments or a file are wrong.
  *
- * <p>{@code docs/contribute/scenarios.md} describes the language. These are its edge cases:
+ * <p>{@code raft-examples/checkers/README.md} describes the language. These are its edge cases:
  *
  * <ul>
  *   <li>reading old entries: ends at once, even on a held disk
