@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import io.quorate.Entry;
 import io.quorate.StateMachine;
 import io.quorate.StatePosition;
+import io.quorate.model.Bytes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -106,10 +107,13 @@ final class CommandRunner implements AutoCloseable {
   }
 
   /** Runs a command. After an exception, the command is undone or this runner is broken. */
-  <R> R run(Entry<?> entry, SqliteStateMachine.Read<R> command) throws SQLException {
+  <R> R run(
+      Entry<?> entry, boolean hasCurrentRules, Bytes secret, SqliteStateMachine.Read<R> command)
+      throws SQLException {
     log.beginBatch();
     errors.beginCommand();
-    orBreak(() -> begin(entry));
+    schema.beginCommand(hasCurrentRules);
+    orBreak(() -> begin(entry, secret));
     GuardedConnection guard = new GuardedConnection(db, statements, errors, schema::execute);
     R result;
     try {
@@ -136,12 +140,12 @@ final class CommandRunner implements AutoCloseable {
     errors.orBreak(() -> stack.runInCommand(task));
   }
 
-  private void begin(Entry<?> entry) throws SQLException {
+  private void begin(Entry<?> entry, Bytes secret) throws SQLException {
     // These two set last_insert_rowid() and changes() to 0, as they are after a restart.
     save.executeUpdate();
     changeNothing.executeUpdate();
     savepoint.executeUpdate();
-    functions.beginCommand(entry);
+    functions.beginCommand(entry, secret);
     dates.beginCommand(entry.time());
     rows.beginCommand();
   }
@@ -172,6 +176,10 @@ final class CommandRunner implements AutoCloseable {
 
   long digest() {
     return digest;
+  }
+
+  boolean wasMigration() {
+    return schema.isMigration();
   }
 
   boolean isBroken() {

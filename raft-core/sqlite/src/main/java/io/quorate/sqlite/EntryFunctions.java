@@ -2,6 +2,7 @@
 package io.quorate.sqlite;
 
 import io.quorate.Entry;
+import io.quorate.model.Bytes;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -11,14 +12,16 @@ import org.sqlite.SQLiteConnection;
 /**
  * The replacements of {@code random}, {@code randomblob} and {@code total_changes}.
  *
- * <p>Block n of a command's random bytes is the SHA-256 of three big-endian longs: the entry's
- * index, its time in milliseconds, and n, which counts from 0. Each call begins a new block. All
- * releases must compute the same values; see {@link StateRow#FORMAT}.
+ * <p>Block n of a command's random bytes is the SHA-256 of the group's secret, which is empty under
+ * the rules of preview 9, and of three big-endian longs: the entry's index, its time in
+ * milliseconds, and n, which counts from 0. Each call begins a new block. All releases must compute
+ * the same values; see {@link StateRow#FORMAT}.
  */
 final class EntryFunctions {
   private final SQLiteConnection db;
   private final MessageDigest sha256;
   private final ByteBuffer seed = ByteBuffer.allocate(3 * Long.BYTES);
+  private byte[] secret = {};
   private long blocks;
   private long earlierChanges;
 
@@ -35,7 +38,8 @@ final class EntryFunctions {
         .define(db, "total_changes", 0);
   }
 
-  void beginCommand(Entry<?> entry) throws SQLException {
+  void beginCommand(Entry<?> entry, Bytes groupSecret) throws SQLException {
+    secret = groupSecret.toByteArray();
     seed.clear().putLong(entry.index()).putLong(entry.time().toEpochMilli());
     blocks = 0;
     earlierChanges = db.getDatabase().total_changes();
@@ -52,6 +56,7 @@ final class EntryFunctions {
     }
     ByteBuffer bytes = ByteBuffer.allocate((int) Math.max(1, size));
     while (bytes.hasRemaining()) {
+      sha256.update(secret);
       byte[] block = sha256.digest(seed.putLong(2 * Long.BYTES, blocks++).array());
       bytes.put(block, 0, Math.min(block.length, bytes.remaining()));
     }

@@ -18,6 +18,9 @@ final class Schema {
   private final StatementCache statements;
   private final ForeignKeys keys;
   private final IndexedNow indexedNow;
+  private @Nullable ReplacingUpdates updates;
+  private boolean hasCurrentRules;
+  private boolean isMigration;
   private boolean hasChanged;
   private boolean hasStatistics;
 
@@ -31,6 +34,16 @@ final class Schema {
     indexedNow = new IndexedNow(file);
     rows.watchNewTables();
     reload();
+  }
+
+  void beginCommand(boolean hasCurrentRules) {
+    this.hasCurrentRules = hasCurrentRules;
+    isMigration = false;
+  }
+
+  /** Returns whether the last command changed the schema, or whether rows prevented that. */
+  boolean isMigration() {
+    return isMigration;
   }
 
   /** Runs a statement of a command. */
@@ -47,6 +60,10 @@ final class Schema {
         yield call.run();
       }
       default -> {
+        if (hasCurrentRules) {
+          updates = updates == null ? new ReplacingUpdates(db) : updates;
+          updates.check(sql);
+        }
         try {
           yield call.run();
         } finally {
@@ -77,7 +94,11 @@ final class Schema {
       if (hasEffect) {
         rows.addStatement(sql);
       }
+      isMigration |= hasEffect && !sql.isAt(0, "ANALYZE");
       return result;
+    } catch (SQLException e) {
+      isMigration |= ErrorLatch.violationIn(e) != null;
+      throw e;
     } finally {
       if (hasEffect) {
         afterChange(sql);
@@ -90,6 +111,7 @@ final class Schema {
 
   private void afterChange(SqlStatement sql) throws SQLException {
     hasChanged = true;
+    updates = null;
     statements.clear();
     statements.stack().forgetSchema();
     try {
@@ -129,6 +151,7 @@ final class Schema {
    * Reads the schema again, because SQLite keeps statistics in memory that are undone or dropped.
    */
   private void reload() throws SQLException {
+    updates = null;
     statements.clear();
     statements.stack().forgetSchema();
     Sqlite.execute(db, "PRAGMA writable_schema = RESET");

@@ -11,10 +11,13 @@ import io.quorate.StateDirectory;
 import io.quorate.StatePosition;
 import io.quorate.TimedStateMachine;
 import io.quorate.backup.Backup;
+import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
+import io.quorate.runtime.hook.Rules;
+import io.quorate.runtime.hook.StateMachineHooks;
+import io.quorate.runtime.worker.WorkerThread;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -50,7 +53,9 @@ import org.jspecify.annotations.Nullable;
  * @param <C> type of the commands
  * @param <R> type of the results
  */
-public abstract class SqliteStateMachine<C, R> implements DurableStateMachine<C, R> {
+@SuppressWarnings("exports") // Only the library calls the hooks.
+public abstract class SqliteStateMachine<C, R> extends StateMachineHooks
+    implements DurableStateMachine<C, R> {
   /**
    * A query on a read-only connection.
    *
@@ -82,6 +87,10 @@ public abstract class SqliteStateMachine<C, R> implements DurableStateMachine<C,
   private final transient ReaderPool readers;
   private transient volatile CommandRunner runner;
   private transient volatile @Nullable Thread applying;
+  private transient Bytes secret = Bytes.EMPTY;
+
+  /** Null in a test that calls this machine directly, which then has the current rules. */
+  private transient @Nullable Rules rules;
 
   /**
    * Creates or opens the database {@code current/state.db} in a directory, which it locks.
@@ -113,8 +122,8 @@ public abstract class SqliteStateMachine<C, R> implements DurableStateMachine<C,
 
   /**
    * Runs a command as a transaction, and returns its result. Any exception undoes the command. If a
-   * violated constraint is among its causes, {@link #onViolation} gives the result, and otherwise
-   * the command fails.
+   * violated constraint is among its causes, {@link #onViolation} gives the result, unless the
+   * command has changed the schema. Otherwise the command fails.
    *
    * <p>You may catch an error of SQL and go on, with two exceptions. A refused statement, such as
    * {@code COMMIT}, always fails the command. An error of I/O, space, corruption, file locks or
@@ -126,12 +135,19 @@ public abstract class SqliteStateMachine<C, R> implements DurableStateMachine<C,
 
   @Override
   public final R apply(Entry<C> entry) {
+    if (rules == null && WorkerThread.isCurrent()) {
+      // Its log may need the old rules, and an exception would fail only this command.
+      throw new AssertionError(
+          "a SqliteStateMachine must be the state machine of its node, and no other one may wrap it");
+    }
+    boolean hasCurrentRules = rules != Rules.PREVIEW_9;
     applying = Thread.currentThread();
     try {
-      return runner.run(entry, db -> apply(db, entry));
+      return runner.run(
+          entry, hasCurrentRules, hasCurrentRules ? secret : Bytes.EMPTY, db -> apply(db, entry));
     } catch (SQLException | RuntimeException e) {
       SQLException violation = ErrorLatch.violationIn(e);
-      if (violation != null && !runner.isBroken()) {
+      if (violation != null && !runner.isBroken() && !(hasCurrentRules && runner.wasMigration())) {
         return onViolation(entry.command(), violation);
       }
       throw Sqlite.unchecked(e);
@@ -207,12 +223,20 @@ public abstract class SqliteStateMachine<C, R> implements DurableStateMachine<C,
     return DatabaseImport.run(database, backup.toAbsolutePath(), group);
   }
 
-  /** Returns true after a fault of the database, and for an {@code UncheckedIOException}. */
+  @Override
+  protected final void useRules(Rules next) {
+    rules = next;
+  }
+
+  @Override
+  protected final void useSecret(Bytes next) {
+    secret = next;
+  }
+
+  /** Returns true only after a fault of the database. */
   @Override
   public final boolean isFaultOfServer(Exception failure) {
-    return runner.isBroken()
-        || failure instanceof IOException
-        || failure instanceof UncheckedIOException;
+    return runner.isBroken();
   }
 
   /** Returns a hash chain of the rows and schema changes that successful commands have written. */

@@ -13,7 +13,8 @@ record StateRow(StatePosition position, long digest) {
   /**
    * The version of this row, and of all that decides the effect of a command: the refusals, the
    * functions and the digest. A later format must begin at the same entry on all servers, and keep
-   * these rules for the entries before it.
+   * these rules for the entries before it. The rules of preview 9 end that way, but the log has
+   * that entry, so the row is the same.
    */
   static final int FORMAT = 1;
 

@@ -2,6 +2,7 @@
 package io.quorate.sqlite;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.fixtures.ChildProcess;
 import io.quorate.fixtures.Jvm;
@@ -65,7 +66,9 @@ class DeepSqlTest {
       if (!form.schema.apply(1).isEmpty()) {
         try (Scripts db = new Scripts(home)) {
           db.snapshot(db.position()).close();
-          db.run("CREATE TABLE undone (a CHECK (0))", "INSERT INTO undone VALUES (1)");
+          assertThatThrownBy(() ->
+                  db.run("CREATE TABLE undone (a CHECK (0))", "INSERT INTO undone VALUES (1)"))
+              .hasMessageContaining("CHECK");
           assertThat(outcome(db, () -> db.call(sql -> firstValue(sql, query)))).isEqualTo(outcome);
         }
         importUnlessRefused(home);

@@ -2,6 +2,7 @@
 package io.quorate.sqlite;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.sql.SQLException;
 import org.junit.jupiter.api.BeforeEach;
@@ -47,7 +48,7 @@ class DeferredKeysTest extends WithDatabase {
 
   @Test
   void aRebuildThatLosesAParentIsUndone() throws Exception {
-    assertThat(rebuildStore("0")).isEqualTo(VIOLATED);
+    assertThatThrownBy(() -> rebuildStore("0")).hasMessageContaining(VIOLATED);
     db.commit();
     assertThat(db.query("SELECT * FROM store")).isEqualTo("1|7");
   }

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.sqlite;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fixtures.Frozen;
+import io.quorate.model.Bytes;
+import io.quorate.runtime.hook.StateMachineHooks;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,6 +85,14 @@ class FormatPromiseTest extends WithDatabase {
     assertThat(db.run("SELECT random(), randomblob(33), randomblob(-1)"))
         .isEqualTo(
             "2354822539539191043|61b1d8b701f817e63b25b8ddc115046a1f01423fb3a42b6bd2272cecd35bab2a7b|04");
+  }
+
+  /** The value is that of Python's hashlib. */
+  @Test
+  void randomNumbersWithASecret() {
+    StateMachineHooks.useRulesOfLog(db, Bytes.wrap("0123456789abcdef".repeat(2).getBytes(UTF_8)));
+    assertThat(db.run("SELECT randomblob(32)"))
+        .isEqualTo("bf18aafaa4644ba0c6c717bac15b86ab10950314d01d5fee4aeb8a5275c96c0a");
   }
 
   @Test

@@ -2,6 +2,7 @@
 package io.quorate.sqlite;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.quorate.Applied;
 import io.quorate.Codec;
@@ -137,12 +138,30 @@ class PlainTwinTest {
       return "applied " + result;
     } catch (SQLiteException e) {
       plain.rollback();
-      return e.getResultCode().name().contains("CONSTRAINT")
+      return e.getResultCode().name().contains("CONSTRAINT") && !isMigration(plain, command)
           ? "violated " + e.getResultCode().name()
           : "failed";
     } finally {
       // A connection's statistics, and so its order of rows, otherwise depend on its past.
       Sqlite.execute(plain, "PRAGMA writable_schema = RESET");
+    }
+  }
+
+  /** Repeats a violating command up to its violation, and watches the schema meanwhile. */
+  private static boolean isMigration(Connection plain, String command) throws SQLException {
+    String schema = "SELECT sql FROM sqlite_schema WHERE name NOT GLOB 'sqlite_*'";
+    List<String> before = Sqlite.column(plain, schema);
+    try {
+      for (String line : command.lines().toList()) {
+        if (catchThrowable(() -> Scripts.execute(plain, line)) != null) {
+          return line.matches("(CREATE|ALTER|DROP) .*");
+        } else if (!Sqlite.column(plain, schema).equals(before)) {
+          return true;
+        }
+      }
+      return false;
+    } finally {
+      plain.rollback();
     }
   }
 

@@ -120,7 +120,12 @@ class ReplicaTwinTest {
       }
       return random.nextInt(4) == 0 ? Scripts.execute(sql, "INSERT INTO w (a) VALUES (0)") : "";
     };
-    seen.add(db.call(command));
+    try {
+      seen.add(db.call(command));
+    } catch (IllegalStateException e) {
+      assertThat(e).as("the violation of a migration").hasMessageContaining("SQLITE_CONSTRAINT");
+      seen.add(e.getMessage());
+    }
     return seen;
   }
 

@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.quorate.runtime.hook.Rules;
+import io.quorate.runtime.hook.StateMachineHooks;
+import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.Statement;
@@ -71,6 +75,41 @@ class TransactionTest extends WithDatabase {
       sql.createStatement().executeQuery("SELECT * FROM parent");
       return Scripts.execute(sql, "DROP TABLE child");
     });
+  }
+
+  @Test
+  void anIoExceptionOfTheCommandStopsNoServer() {
+    assertFails("bad input", sql -> {
+      throw new UncheckedIOException(new IOException("bad input"));
+    });
+  }
+
+  @Test
+  void aViolationFailsAMigration() {
+    db.run("INSERT INTO child VALUES (1)");
+    assertFails("UNIQUE", sql -> Scripts.execute(sql, "CREATE UNIQUE INDEX i ON child (parent)"));
+    assertFails(
+        "CHECK",
+        sql -> Scripts.execute(sql, "ALTER TABLE parent ADD a\nUPDATE parent SET name = ''"));
+    assertFails("FOREIGN", sql -> Scripts.execute(sql, """
+        PRAGMA defer_foreign_keys = ON
+        CREATE TABLE t (p REFERENCES parent)
+        INSERT INTO t VALUES (9)"""));
+
+    StateMachineHooks.useRules(db, Rules.PREVIEW_9);
+    assertThat(db.run("CREATE UNIQUE INDEX i ON child (parent)")).endsWith("UNIQUE");
+  }
+
+  @Test
+  void aCommandThatLeavesTheSchemaAloneIsNoMigration() {
+    assertThat(db.call(sql -> {
+          Sqlite.execute(
+              sql, "CREATE TABLE IF NOT EXISTS child (a); DROP INDEX IF EXISTS i; ANALYZE");
+          assertThatThrownBy(() -> Sqlite.execute(sql, "ALTER TABLE parent ADD name"))
+              .hasMessageContaining("duplicate");
+          return Scripts.execute(sql, "UPDATE parent SET name = ''");
+        }))
+        .endsWith("CHECK");
   }
 
   @Test

@@ -22,7 +22,8 @@ final class Bank extends SqliteStateMachine<String, Long> {
         balance INTEGER NOT NULL CONSTRAINT covered CHECK (balance >= %2$s)) STRICT;
       CREATE TABLE transfer%1$s (id INTEGER PRIMARY KEY, at TEXT DEFAULT CURRENT_TIMESTAMP,
         source INTEGER REFERENCES account%1$s, target INTEGER REFERENCES account%1$s,
-        amount INTEGER CHECK (amount > 0), memo TEXT, balance INTEGER, digest INTEGER) STRICT;
+        amount INTEGER CHECK (amount > 0), memo TEXT, balance INTEGER, digest INTEGER,
+        token TEXT DEFAULT (hex(randomblob(8)))) STRICT;
       """;
 
   private static final String OPEN = TABLES.formatted("", 0) + """
@@ -80,7 +81,8 @@ final class Bank extends SqliteStateMachine<String, Long> {
 
   /** Returns the other columns of the transfers. */
   String books() {
-    return joined("concat_ws('|', id, unixepoch(at), source, target, amount, balance, digest)");
+    return joined(
+        "concat_ws('|', id, unixepoch(at), source, target, amount, balance, digest, token)");
   }
 
   private String joined(String column) {

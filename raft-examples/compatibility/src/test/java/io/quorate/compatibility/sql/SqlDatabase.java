@@ -4,6 +4,7 @@ package io.quorate.compatibility.sql;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.Entry;
+import io.quorate.model.Bytes;
 import io.quorate.sqlite.SqliteStateMachine;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -30,6 +31,15 @@ final class SqlDatabase extends SqliteStateMachine<String, String> {
 
   SqlDatabase(Path directory) throws IOException {
     super(directory);
+    try { // Today's code learns this from a log of preview 9, which itself has no such class.
+      Class.forName("io.quorate.runtime.hook.StateMachineHooks")
+          .getMethod("useRulesOfLog", Object.class, Bytes.class)
+          .invoke(null, this, Bytes.EMPTY);
+    } catch (ClassNotFoundException e) {
+      // This is preview 9.
+    } catch (ReflectiveOperationException e) {
+      throw new IOException(e);
+    }
   }
 
   @Override

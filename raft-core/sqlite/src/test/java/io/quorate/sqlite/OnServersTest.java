@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.sqlite;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.Applied;
+import io.quorate.Codec;
+import io.quorate.Entry;
+import io.quorate.RaftException;
+import io.quorate.RaftNode;
+import io.quorate.Recovery;
+import io.quorate.StateMachine;
+import io.quorate.fixtures.Await;
+import io.quorate.memory.MemoryNetwork;
+import io.quorate.model.NodeId;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a database gets from its node. */
+@Tag("slow")
+class OnServersTest {
+  private static final NodeId SELF = NodeId.of("n1");
+  private static final String TOKEN =
+      "SELECT hex(randomblob(16)), strftime('%Y-%m-%dT%H:%M:%fZ', 'now')";
+
+  @TempDir
+  private Path home;
+
+  @Test
+  void aTokenNeedsTheSecretOfItsCluster() throws Exception {
+    Path backup = home.resolve("backup");
+    try (var node = FrozenReplayTest.start(new Scripts(home.resolve("a")), home)) {
+      assertUnpredictable(node.propose(TOKEN).join());
+      node.backup(backup).join();
+    }
+    try (var node = FrozenReplayTest.start(new Scripts(home.resolve("a")), home)) {
+      assertUnpredictable(node.propose(TOKEN).join());
+    }
+    Path other = home.resolve("restored");
+    Recovery.restore(backup, other.resolve("raft"), SELF, Map.of(SELF, ""));
+    try (var node = FrozenReplayTest.start(new Scripts(home.resolve("b")), other)) {
+      assertUnpredictable(node.propose(TOKEN).join());
+    }
+  }
+
+  private void assertUnpredictable(Applied<String> applied) throws Exception {
+    String time = applied.result().split("\\|", -1)[1];
+    try (Scripts guesser = new Scripts(home.resolve("guesser"))) {
+      assertThat(guesser.apply(new Entry<>(applied.index(), 1, Instant.parse(time), TOKEN, 1)))
+          .endsWith(time)
+          .isNotEqualTo(applied.result());
+    }
+  }
+
+  @Test
+  void aReplayDrawsTheSameTokens() throws Exception {
+    String token;
+    try (var node = FrozenReplayTest.start(new Scripts(home.resolve("a")), home)) {
+      node.propose("CREATE TABLE t (token DEFAULT (hex(randomblob(16))))").join();
+      token =
+          node.propose("INSERT INTO t DEFAULT VALUES RETURNING token").join().result();
+    }
+    Scripts empty = new Scripts(home.resolve("b"));
+    try (var node = FrozenReplayTest.start(empty, home)) {
+      assertThat(node.read(() -> empty.query("SELECT token FROM t")).join()).isEqualTo(token);
+    }
+  }
+
+  @Test
+  void aWrappedDatabaseStopsItsServerBeforeItAppliesAnything() throws Exception {
+    try (Scripts db = new Scripts(home.resolve("a"));
+        var node = start(db::apply, new MemoryNetwork(), SELF, Map.of(SELF, ""))) {
+      assertThatThrownBy(node.propose("SELECT 1")::join).hasCauseInstanceOf(RaftException.class);
+      Await.until(() -> node.status().stopReason() != null);
+      assertThat(node.status().stopReason()).contains("no other one may wrap it");
+    }
+  }
+
+  private RaftNode<String, String> start(
+      StateMachine<String, String> db,
+      MemoryNetwork network,
+      NodeId self,
+      Map<NodeId, String> seeds)
+      throws IOException {
+    return RaftNode.builder(db, Codec.utf8())
+        .transport(network.transport(self))
+        .dataDirectory(home.resolve(self + "/raft"))
+        .seeds(seeds)
+        .start();
+  }
+}
