@@ -6,6 +6,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.quorate.RaftException;
 import io.quorate.structures.lease.Acquisition;
+import io.quorate.structures.lease.HandleKeeper;
 import io.quorate.structures.lease.Lease;
 import io.quorate.structures.lease.LeaseShares;
 import io.quorate.structures.request.Failures;
@@ -22,12 +23,16 @@ import java.util.function.Function;
  * other processes. Acquiring it gives a {@link LockHandle}:
  *
  * <pre>{@code
- * LeasedLock lock = structures.leasedLock("invoices").withAutoRenewal();
+ * LeasedLock lock = structures.leasedLock("invoices");
  * lock.acquireAsync().thenCompose(handle ->
  *     send(handle.getFence()).whenComplete((sent, failure) -> handle.releaseAsync()));
  * }</pre>
  *
  * <p>Guide: {@code docs/use/locks.md}.
+ *
+ * <p>This process renews a handle until it is released, or until the garbage collector finds that
+ * the program has dropped it. To pass a token on, or to limit a holder's time, name a
+ * {@linkplain #withLease lease}.
  *
  * <p>It shares its name, its tokens and its queue with the {@link FencedLock} of that name, whose
  * queries also tell about handles. It is not reentrant. Anybody who knows the name and the token
@@ -53,22 +58,28 @@ import java.util.function.Function;
  * <p>{@link Structures} describes the failures. Immutable.
  */
 public final class LeasedLock {
+  /** How long this process renews a handle that is not released. */
+  enum Renewal {
+    NEVER,
+    WHILE_REACHABLE,
+    ALWAYS
+  }
 
   private final Session session;
   private final LockName name;
   private final long leaseMillis;
-  private final boolean renews;
+  private final Renewal renewal;
   private final String label;
 
-  LeasedLock(Session session, LockName name, long leaseMillis, boolean renews, String label) {
-    if (renews && leaseMillis < LeaseShares.MIN_RENEWED_MILLIS) {
+  LeasedLock(Session session, LockName name, long leaseMillis, Renewal renewal, String label) {
+    if (renewal == Renewal.ALWAYS && leaseMillis < LeaseShares.MIN_RENEWED_MILLIS) {
       throw new IllegalArgumentException(
           "the lease is " + leaseMillis + " ms, must be at least 100 ms with automatic renewal");
     }
     this.session = session;
     this.name = name;
     this.leaseMillis = leaseMillis;
-    this.renews = renews;
+    this.renewal = renewal;
     this.label = label;
   }
 
@@ -84,28 +95,30 @@ public final class LeasedLock {
    * @throws IllegalArgumentException unless it has 1 to 255 bytes in UTF-8
    */
   public LeasedLock withLabel(String label) {
-    return new LeasedLock(session, name, leaseMillis, renews, Bounds.name(label));
+    return new LeasedLock(session, name, leaseMillis, renewal, Bounds.name(label));
   }
 
   /**
    * Returns a view whose handles and renewals have this lease. The default is the
    * {@linkplain Structures.Builder#lease lease of the process}. It begins when the lock is granted.
+   * Only you renew such a handle, unless you also call {@link #withAutoRenewal}.
    *
    * @throws IllegalArgumentException unless it is 1 ms to 365 days, or if it is below 100 ms with
    *     automatic renewal
    */
   public LeasedLock withLease(Duration lease) {
-    return new LeasedLock(session, name, millis("lease", lease, 1), renews, label);
+    Renewal kept = renewal == Renewal.ALWAYS ? renewal : Renewal.NEVER;
+    return new LeasedLock(session, name, millis("lease", lease, 1), kept, label);
   }
 
   /**
    * Returns a view whose handles this process renews until they are released, so a handle that you
-   * forget keeps its lock until the process ends. By default, only you renew a handle.
+   * forget keeps its lock until the process ends. That holds with any lease.
    *
    * @throws IllegalArgumentException if the lease is below 100 ms
    */
   public LeasedLock withAutoRenewal() {
-    return new LeasedLock(session, name, leaseMillis, /* renews= */ true, label);
+    return new LeasedLock(session, name, leaseMillis, Renewal.ALWAYS, label);
   }
 
   /**
@@ -245,8 +258,12 @@ public final class LeasedLock {
   }
 
   private LockHandle adopt(Lease lease) {
-    LockHandle handle =
-        new LockHandle(session, session.handles().adopt(lease, leaseMillis, renews));
+    HandleKeeper.Handle kept =
+        session.handles().adopt(lease, leaseMillis, renewal != Renewal.NEVER);
+    LockHandle handle = new LockHandle(session, kept);
+    if (renewal == Renewal.WHILE_REACHABLE) {
+      session.handles().renewWhileReachable(kept, handle);
+    }
     if (session.isClosed()) {
       throw Failures.closed();
     }

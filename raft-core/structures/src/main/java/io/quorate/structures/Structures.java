@@ -129,7 +129,7 @@ public final class Structures implements AutoCloseable {
         session,
         new LockName(false, name),
         session.keeper().length().toMillis(),
-        /* renews= */ false,
+        LeasedLock.Renewal.WHILE_REACHABLE,
         session.label());
   }
 

@@ -65,7 +65,7 @@ class LeasedLockTest {
 
   @Test
   @Tag("slow")
-  void theLeaseIsTheCallersAndNobodyRenewsItByDefault() {
+  void nobodyRenewsALeaseThatTheCallerHasNamed() {
     for (Duration lease : List.of(Duration.ofMillis(50), Duration.ofDays(2))) {
       LockHandle handle = lock.withLease(lease).tryAcquire().orElseThrow();
       CompletableFuture<Void> lost = handle.whenLost();
@@ -77,6 +77,54 @@ class LeasedLockTest {
       requireFreeAfter(lease.dividedBy(10));
       assertThatThrownBy(handle::close).isInstanceOf(LockOwnershipLostException.class);
     }
+  }
+
+  @Test
+  void aHandleRenewsItselfUntilItIsClosed() {
+    try (LockHandle handle = lock.withLabel("job").tryAcquire().orElseThrow()) {
+      System.gc();
+      process.advance(LEASE.multipliedBy(5));
+      assertThat(handle.isHeld()).isTrue();
+      assertThat(elsewhere.tryAcquire()).isEmpty();
+    }
+    assertThat(process.isTaken(LOCK)).isFalse();
+  }
+
+  @Test
+  void theRenewalsEndWhenTheProgramDropsTheHandle() {
+    CompletableFuture<LockHandle> granted = lock.acquireAsync();
+    process.advance(LEASE.multipliedBy(2));
+    CompletableFuture<Void> lost = granted.join().whenLost();
+    assertThat(lost).isNotDone();
+    var handle = new WeakReference<>(granted.join());
+    granted = null;
+    awaitCollection(handle);
+    process.advance(LEASE.multipliedBy(2));
+    assertThat(process.isTaken(LOCK)).isFalse();
+    assertThat(lost).isDone();
+  }
+
+  @Test
+  void automaticRenewalNeedsNoReferenceInAnyOrderWithALease() {
+    for (LeasedLock view : List.of(
+        lock.withAutoRenewal(),
+        lock.withAutoRenewal().withLease(LEASE),
+        lock.withLease(LEASE).withAutoRenewal())) {
+      LockHandle handle = view.tryAcquire().orElseThrow();
+      long fence = handle.getFence();
+      var dropped = new WeakReference<>(handle);
+      handle = null;
+      awaitCollection(dropped);
+      process.advance(LEASE.multipliedBy(3));
+      assertThat(lock.release(fence)).isTrue();
+    }
+  }
+
+  private static void awaitCollection(WeakReference<?> reference) {
+    Await.until(() -> {
+      System.gc();
+      return reference.get() == null;
+    });
   }
 
   @Test
@@ -130,7 +178,7 @@ class LeasedLockTest {
 
   @Test
   void aRenewalNeverShortensALease() {
-    LockHandle handle = lock.tryAcquire().orElseThrow();
+    LockHandle handle = lock.withLease(LEASE).tryAcquire().orElseThrow();
     assertThat(handle.renew(HOUR)).isTrue();
     assertThat(elsewhere.withLease(MOMENT).renew(handle.getFence())).isTrue();
     process.advance(HOUR.dividedBy(2));
@@ -277,10 +325,7 @@ class LeasedLockTest {
     Lease lease = process.session.keeper().open(LOCK, null);
     var handle =
         new WeakReference<>(process.session.handles().adopt(lease, HOUR.toMillis(), false));
-    Await.until(() -> {
-      System.gc();
-      return handle.get() == null;
-    });
+    awaitCollection(handle);
   }
 
   @Test

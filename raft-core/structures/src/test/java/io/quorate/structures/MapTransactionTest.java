@@ -50,7 +50,8 @@ class MapTransactionTest {
 
   @Test
   void theViewGivesTheTokenAndTheTimeToLive() throws Exception {
-    LockHandle handle = process.structures.leasedLock("a").acquire();
+    LockHandle handle =
+        process.structures.leasedLock("a").withLease(VirtualProcess.LEASE).acquire();
     var write = map.withFence(handle.getFence())
         .withTtl(Duration.ofSeconds(5))
         .transaction()

@@ -34,7 +34,10 @@ public final class HandleKeeper {
     public final Lease lease;
 
     /** The lease of automatic renewals, or 0 if there are none. */
-    private final long renewalMillis;
+    private long renewalMillis;
+
+    /** What the program must refer to for the renewals to go on, or null if they need nothing. */
+    private @Nullable WeakReference<Object> user;
 
     private final LossSignal lost = new LossSignal();
     private long trustedUntil;
@@ -111,6 +114,11 @@ public final class HandleKeeper {
       handle.lost.fire();
     }
     return handle;
+  }
+
+  /** Ends the automatic renewals of a handle once this object is collected. */
+  public synchronized void renewWhileReachable(Handle handle, Object user) {
+    handle.user = new WeakReference<>(user);
   }
 
   /** Returns the locks of the handles that this process still has and trusts. */
@@ -236,12 +244,18 @@ public final class HandleKeeper {
   }
 
   private void renewIfDue(Handle handle) {
+    long millis;
     synchronized (this) {
-      if (handle.renewalMillis == 0 || handle.lookAt - handle.renewAt <= 0 || !isAlive(handle)) {
+      if (handle.user != null && handle.user.refersTo(null) && !handle.isReleasing) {
+        renewer.remove(handle.lease, handle.renewalMillis);
+        handle.renewalMillis = 0;
+      }
+      millis = handle.renewalMillis;
+      if (millis == 0 || handle.lookAt - handle.renewAt <= 0 || !isAlive(handle)) {
         return;
       }
     }
-    renewer.renew(handle.lease, handle.renewalMillis);
+    renewer.renew(handle.lease, millis);
   }
 
   /** Returns whether this call has ended the handle. */
