@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.quorate.DurableStateMachine;
 import io.quorate.Entry;
+import io.quorate.RaftException;
 import io.quorate.RaftNode;
 import io.quorate.Recovery;
 import io.quorate.StateDirectory;
@@ -15,6 +16,7 @@ import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.runtime.hook.Rules;
 import io.quorate.runtime.hook.StateMachineHooks;
+import io.quorate.runtime.worker.RunningQuery;
 import io.quorate.runtime.worker.WorkerThread;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,6 +24,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,6 +90,7 @@ public abstract class SqliteStateMachine<C, R> extends StateMachineHooks
   private final transient ReaderPool readers;
   private transient volatile CommandRunner runner;
   private transient volatile @Nullable Thread applying;
+  private transient volatile @Nullable RaftNode<?, ?> node;
   private transient Bytes secret = Bytes.EMPTY;
 
   /** Null in a test that calls this machine directly, which then has the current rules. */
@@ -181,15 +185,19 @@ public abstract class SqliteStateMachine<C, R> extends StateMachineHooks
 
   /**
    * Runs a query in a read-only transaction on this server's database, beside commands and other
-   * reads. Call it within {@link RaftNode#readOn} or {@link RaftNode#read} for a linearizable
-   * answer, because it may otherwise be stale. Here, SQL uses the machine's clock and random
-   * numbers, and {@code setQueryTimeout} limits the time that SQLite spends on a query.
+   * reads. It first waits for a linearizable read of the node. Within a read, query or watch of a
+   * node it has their consistency instead, and in a callback on a thread of the server, which must
+   * not wait, it sees what this server has applied.
+   *
+   * <p>Here, SQL uses the machine's clock and random numbers, and {@code setQueryTimeout} limits
+   * the time that SQLite spends on a query.
    *
    * <p>A read may wait for up to a second while a large WAL is emptied. Its queries fail once it
    * has held up a close for 5 s, or once it has held up a restore or commands for 5 s beyond the
    * timeout of its {@code readOn} or {@code read}. Outside those methods, it may hold up a restore
    * for 30 s.
    *
+   * @throws RaftException if the read of the node fails, as without a quorum
    * @throws IllegalStateException with an {@code SQLException} as its cause, or within a command
    */
   public <T extends @Nullable Object> T read(Read<T> query) {
@@ -198,10 +206,22 @@ public abstract class SqliteStateMachine<C, R> extends StateMachineHooks
       throw new IllegalStateException(
           "a command must read through its own connection, because read() sees another state on each server");
     }
+    awaitAcknowledgedCommands();
     try {
       return readers.read(query);
     } catch (SQLException e) {
       throw Sqlite.unchecked(e);
+    }
+  }
+
+  private void awaitAcknowledgedCommands() {
+    RaftNode<?, ?> started = node;
+    if (started != null && !WorkerThread.isCurrent() && !RunningQuery.isCurrent()) {
+      try {
+        started.read(() -> true).join();
+      } catch (CompletionException e) {
+        throw e.getCause() instanceof RaftException cause ? cause : e;
+      }
     }
   }
 
@@ -231,6 +251,11 @@ public abstract class SqliteStateMachine<C, R> extends StateMachineHooks
   @Override
   protected final void useSecret(Bytes next) {
     secret = next;
+  }
+
+  @Override
+  protected final void useNode(RaftNode<?, ?> started) {
+    node = started;
   }
 
   /** Returns true only after a fault of the database. */

@@ -9,6 +9,7 @@ import io.quorate.Codec;
 import io.quorate.Entry;
 import io.quorate.RaftException;
 import io.quorate.RaftNode;
+import io.quorate.ReadConsistency;
 import io.quorate.Recovery;
 import io.quorate.StateMachine;
 import io.quorate.fixtures.Await;
@@ -16,8 +17,11 @@ import io.quorate.memory.MemoryNetwork;
 import io.quorate.model.NodeId;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ForkJoinPool;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class OnServersTest {
   private static final NodeId SELF = NodeId.of("n1");
+  private static final String COUNT = "SELECT count(*) FROM t";
   private static final String TOKEN =
       "SELECT hex(randomblob(16)), strftime('%Y-%m-%dT%H:%M:%fZ', 'now')";
 
@@ -79,6 +84,38 @@ class OnServersTest {
       assertThatThrownBy(node.propose("SELECT 1")::join).hasCauseInstanceOf(RaftException.class);
       Await.until(() -> node.status().stopReason() != null);
       assertThat(node.status().stopReason()).contains("no other one may wrap it");
+    }
+  }
+
+  @Test
+  void aReadSeesEachAcknowledgedWriteOrFails() throws Exception {
+    MemoryNetwork network = new MemoryNetwork();
+    NodeId other = NodeId.of("n2");
+    Map<NodeId, String> seeds = Map.of(SELF, "", other, "");
+    Scripts first = new Scripts(home.resolve("a"));
+    Scripts second = new Scripts(home.resolve("b"));
+    try (var one = start(first, network, SELF, seeds);
+        var two = start(second, network, other, seeds)) {
+      one.propose("CREATE TABLE t (a)").join();
+      for (int i = 1; i <= 40; i++) {
+        (i % 2 == 0 ? one : two).propose("INSERT INTO t VALUES (1)").join();
+        assertThat((i % 2 == 0 ? second : first).query(COUNT)).isEqualTo("" + i);
+      }
+      assertThat(one.readWhen(() -> Optional.of(first.query(COUNT)), Duration.ofSeconds(10))
+              .join())
+          .contains("40");
+
+      network.cut(SELF, other);
+      assertThat(one.read(() -> first.query(COUNT), ReadConsistency.LOCAL).join())
+          .isEqualTo("40");
+      assertThat(one.readOn(
+                  ForkJoinPool.commonPool(),
+                  () -> first.query(COUNT),
+                  ReadConsistency.LOCAL,
+                  Duration.ofSeconds(10))
+              .join())
+          .isEqualTo("40");
+      assertThatThrownBy(() -> first.query(COUNT)).isInstanceOf(RaftException.class);
     }
   }
 

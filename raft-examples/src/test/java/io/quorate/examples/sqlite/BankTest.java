@@ -15,7 +15,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,7 +30,7 @@ class BankTest {
   void firstSteps() throws IOException {
     NodeId self = NodeId.of("n1");
     var seeds = Map.of(self, LoopbackPorts.reserveAddress());
-    var executor = Executors.newSingleThreadExecutor();
+
     var bank = new Bank(home.resolve(self + "/state"));
     try (var node = RaftNode.builder(bank, Codec.utf8())
         .transport(NettyTransport.builder("bank", self).listen(seeds.get(self)).build())
@@ -43,11 +42,9 @@ class BankTest {
       node.propose("open 2 Grace 0").join();
       String first = node.propose("transfer 1 2 70").join().result(); // done
       String second = node.propose("transfer 1 2 70").join().result(); // not enough money
-      long balance = node.readOn(executor, () -> bank.balance(2)).join(); // 70
+      long balance = bank.balance(2); // 70
       assertThat(List.of(first, second, balance))
           .isEqualTo(List.of("done", "not enough money", 70L));
-    } finally {
-      executor.shutdown();
     }
   }
 
