@@ -370,7 +370,7 @@ public final class Recovery {
         SnapshotStore snapshots =
             FileSnapshotStore.open(ServerDirectory.snapshots(dataDirectory))) {
       new BackupRestore(log, snapshots, self, seeds, new SecureRandom())
-          .run(reader, System.currentTimeMillis());
+          .run(reader, System.currentTimeMillis(), /* keepsIndex= */ false);
       return reader.backup();
     }
   }
@@ -388,7 +388,7 @@ public final class Recovery {
     BackupRestore.requireFirst(self, seeds);
     try (BackupReader reader = BackupReader.open(file)) {
       new BackupRestore(log, snapshots, self, seeds, new SecureRandom())
-          .run(reader, System.currentTimeMillis());
+          .run(reader, System.currentTimeMillis(), /* keepsIndex= */ false);
       return reader.backup();
     }
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.backup.Backup;
+import io.quorate.backup.BackupReader;
 import io.quorate.backup.output.BackupWriter;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.memory.MemorySnapshotStore;
@@ -18,6 +19,7 @@ import io.quorate.model.NodeId;
 import io.quorate.model.RecoveredLog;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.runtime.snapshot.StoredSessions;
+import io.quorate.runtime.start.BackupRestore;
 import io.quorate.session.SessionTable;
 import io.quorate.spi.StoredSnapshot;
 import java.io.ByteArrayOutputStream;
@@ -26,6 +28,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.BeforeEach;
@@ -83,7 +86,7 @@ class RestorationTest {
     assertThat(configuration.member(C)).isEqualTo(new Member("c:1", Member.RETURNING, 5));
     assertThat(configuration.version()).isEqualTo(3);
     assertThat(configuration.cluster()).isEqualTo(log.hardState().cluster());
-    assertThat(log.lastIndex()).isEqualTo(17);
+    assertThat(log.lastIndex()).as("beyond the old cluster's").isBetween(1L << 50, 1L << 53);
     assertThat(log.hardState().entryTime()).isEqualTo(TIME);
     assertThat(snapshots.list(GROUP).get(0).metadata()).isEqualTo(log.base().at(TIME));
 
@@ -91,6 +94,19 @@ class RestorationTest {
     Recovery.restore(file, second, MemorySnapshotStore.create(), B, SEEDS);
     assertThat(second.recover(GROUP).orElseThrow().hardState().cluster())
         .isNotIn(ClusterNumber.UNKNOWN, configuration.cluster());
+  }
+
+  @Test
+  @DisplayName("a wrong clock neither reuses the next indexes nor makes them inexact in JSON")
+  void wrongClocks() throws IOException {
+    for (long millis : new long[] {0, Long.MAX_VALUE / 2}) {
+      MemoryLogStorage log = MemoryLogStorage.create();
+      try (BackupReader reader = BackupReader.open(file)) {
+        new BackupRestore(log, MemorySnapshotStore.create(), B, SEEDS, new Random(1))
+            .run(reader, millis, /* keepsIndex= */ false);
+      }
+      assertThat(log.recover(GROUP).orElseThrow().lastIndex()).isBetween(1L << 40, 3L << 51);
+    }
   }
 
   @Test

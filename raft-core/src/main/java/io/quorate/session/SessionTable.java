@@ -155,9 +155,13 @@ public final class SessionTable {
     return rules;
   }
 
-  /** Gives the table of a backup the current rules, because a new cluster begins with it. */
-  public void beginCurrentRules(Bytes secret) {
+  /**
+   * Prepares the table of a backup for a new cluster, which begins with the current rules. It drops
+   * the refusals, because they would need a bit for each index that the restore leaves out.
+   */
+  public void beginNewCluster(Bytes secret) {
     rules = rules.isCurrent() ? rules : LogRules.current(secret);
+    refused = RefusedCommands.NONE;
   }
 
   /** Returns the limits of the idempotency keys, or null if no entry has set them. */

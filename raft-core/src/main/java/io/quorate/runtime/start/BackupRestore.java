@@ -38,6 +38,15 @@ import java.util.random.RandomGenerator;
  * <p>Design: {@code docs/design/storage.md}.
  */
 public final class BackupRestore {
+  /** A restore moves the index by a multiple of this step, so that the former one is recognised. */
+  private static final long INDEX_STEP = 1 << 20;
+
+  /** Distance to the indexes of the old cluster if the clock is behind them. */
+  private static final long BLIND_JUMP = 1L << 40;
+
+  /** Leaves room below 2^53, up to which JSON and Prometheus keep a number exactly. */
+  private static final long MAX_CLOCK = 1L << 52;
+
   private final LogStorage log;
   private final SnapshotStore snapshots;
   private final NodeId self;
@@ -80,14 +89,16 @@ public final class BackupRestore {
    *
    * @param floor term above all terms that earlier clusters have used, such as the milliseconds
    *     since 1970. Elections never raise a term that fast.
+   * @param keepsIndex whether the log continues at the index of the backup, as the oracle of the
+   *     simulation needs it
    */
-  public void run(BackupReader reader, long floor) throws IOException {
+  public void run(BackupReader reader, long floor, boolean keepsIndex) throws IOException {
     Backup backup = reader.backup();
     requireEmpty(backup.group());
     long drawn = random.nextLong(DiskOrigin.MIN_DRAWN, Long.MAX_VALUE);
     long disk = DiskOrigin.SEEDS.diskId(drawn);
     ClusterConfiguration configuration = configuration(backup, disk);
-    EntryId last = backup.last();
+    EntryId last = keepsIndex ? backup.last() : moved(backup.last(), floor);
     // Failed commands that the state lacks are final, because nobody can decide about them again.
     SnapshotMetadata begin = new SnapshotMetadata(last, configuration, last.index());
     long time = backup.snapshot().metadata().time();
@@ -103,6 +114,26 @@ public final class BackupRestore {
     HardState state = new HardState(
         term, null, last.index(), disk, 0, 0, List.of(), configuration.cluster(), Fork.NONE, time);
     log.write(List.of(new LogWrite(backup.group(), state, begin, 0, List.of())));
+  }
+
+  /**
+   * Moves the last entry beyond all indexes that the old cluster has used after the backup, or a
+   * reader of the change feed would skip the new commands at these indexes. No group sustains an
+   * entry in each microsecond. An import keeps the entry by which servers recognise it.
+   */
+  private static EntryId moved(EntryId last, long millis) {
+    if (last.equals(StateImport.ENTRY)) {
+      return last;
+    }
+    long ahead = 1000 * Math.min(millis, MAX_CLOCK / 1000) - last.index();
+    long jump = ahead > 0 ? (ahead / INDEX_STEP + 1) * INDEX_STEP : BLIND_JUMP;
+    return new EntryId(last.index() + jump, last.term());
+  }
+
+  /** Returns whether a restored log that begins after one entry comes from a backup of another. */
+  static boolean isMoved(EntryId ofBackup, EntryId restored) {
+    long jump = restored.index() - ofBackup.index();
+    return ofBackup.term() == restored.term() && jump >= 0 && jump % INDEX_STEP == 0;
   }
 
   private void requireEmpty(GroupId group) throws IOException {

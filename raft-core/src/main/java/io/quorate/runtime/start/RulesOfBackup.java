@@ -63,7 +63,7 @@ final class RulesOfBackup extends OutputStream {
       failure = e; // The checksum of the whole backup may have a better explanation.
       return;
     }
-    sessions.beginCurrentRules(secret);
+    sessions.beginNewCluster(secret);
     StoredSessions.write(sessions.capture(), /* isLight= */ false, target);
     in.transferTo(target);
   }

@@ -57,7 +57,8 @@ final class StoredPosition {
     return newest != null
         && isOfOtherCluster(log)
         && newest.configurationIndex() == newest.lastIncluded().index()
-        && newest.lastIncluded().equals(new EntryId(position.index(), position.term()));
+        && BackupRestore.isMoved(
+            new EntryId(position.index(), position.term()), newest.lastIncluded());
   }
 
   /** Refuses a state that has not come from this log. */

@@ -156,9 +156,31 @@ class StartsTest {
     journal.calls.clear();
     server.start(journal); // As after a crash between restore and endBatch.
 
-    assertThat(journal.calls).startsWith("restore 8", "end 8");
+    long begin = server.node.status().firstIndex() - 1;
+    assertThat(journal.calls).startsWith("restore " + begin, "end " + begin);
     assertThat(journal.committed).isEqualTo("abcdef");
     assertThat(journal.position.cluster()).isNotEqualTo(oldCluster);
+  }
+
+  @Test
+  @DisplayName("a restore does not replace a database that has gone on after the backup")
+  void laterThanBackup(@TempDir Path directory) throws IOException {
+    JournalServer old = new JournalServer(OFTEN, 1).start(journal);
+    old.propose("a");
+    CompletableFuture<?> backup = old.node.backup(directory.resolve("backup"));
+    old.workers.runAll();
+    assertThat(backup).isCompleted();
+    old.propose("b");
+
+    JournalServer server = new JournalServer(OFTEN, 2);
+    try (var log = MemoryLogStorage.open(server.log);
+        var snapshots = MemorySnapshotStore.open(server.snapshots)) {
+      Recovery.restore(directory.resolve("backup"), log, snapshots, A, Map.of(A, "a"));
+    }
+    server.onCreated();
+
+    assertThatThrownBy(() -> server.start(journal)).hasMessageContaining("another cluster");
+    assertThat(journal.committed).isEqualTo("ab");
   }
 
   @Test

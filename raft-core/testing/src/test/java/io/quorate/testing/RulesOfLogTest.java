@@ -3,10 +3,13 @@ package io.quorate.testing;
 
 import static java.util.function.Predicate.not;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.Applied;
 import io.quorate.Changes;
 import io.quorate.Codec;
+import io.quorate.CompactedException;
+import io.quorate.Entry;
 import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
 import io.quorate.Recovery;
@@ -199,6 +202,31 @@ class RulesOfLogTest {
             .containsExactly("!ann", "bob");
         assertThat(machines.get(id).rules).isEqualTo(Rules.CURRENT);
       }
+    }
+  }
+
+  @Test
+  @DisplayName("after a restore, a reader of the feed must begin again, and refusals stay out")
+  void feedAfterRestore(@TempDir Path directory) {
+    Path file = directory.resolve("backup");
+    long next;
+    try (var old = TestCluster.start(1, 4, RuledNames::ofThisRelease, Codec.utf8())) {
+      old.propose("!ann");
+      old.await(old.node(old.leader()).backup(file));
+      next = old.propose("lost").index() + 1;
+    }
+    try (var cluster = ApplicationCluster.start(1, test -> {
+      Recovery.restore(file, test.storage(), test.snapshots(), test.id(), test.seeds());
+      return test.configure(RaftNode.builder(RuledNames.ofThisRelease(), Codec.utf8()))
+          .start();
+    })) {
+      RaftNode<String, String> node = cluster.application(cluster.leader());
+      List.of("bob", "!eve", "cat").forEach(name -> node.propose(name).join());
+
+      assertThatThrownBy(node.changes(next)::join).hasCauseInstanceOf(CompactedException.class);
+      assertThat(node.changes(node.status().firstIndex()).join().entries())
+          .extracting(Entry::command)
+          .containsExactly("bob", "cat");
     }
   }
 }

@@ -125,7 +125,8 @@ final class RestoreDrill<C, R, S extends StateMachine<C, R>> implements AutoClos
         LogStorage log = server.disk().openLog();
         SnapshotStore snapshots = server.disk().openSnapshots()) {
       long clock = server.clock().wallClock().millis();
-      new BackupRestore(log, snapshots, server.id(), seeds, random).run(reader, clock);
+      new BackupRestore(log, snapshots, server.id(), seeds, random)
+          .run(reader, clock, /* keepsIndex= */ true);
       long highest = run.oracle().tokens().highest();
       if (clock <= highest) {
         // The manual asks for this if the clock is behind that of an earlier repair.
