@@ -6,6 +6,7 @@ import io.quorate.directory.PackedDirectory;
 import io.quorate.directory.PackedLayout;
 import io.quorate.runtime.storage.SeekableCapture;
 import io.quorate.spi.StorageDirectory;
+import io.quorate.spi.disk.PrivateFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -98,6 +99,8 @@ public final class StateDirectory implements AutoCloseable {
     StateDirectory opened = new StateDirectory(root, StorageDirectory.lock(root));
     try {
       opened.recover();
+      PrivateFiles.restrict(root);
+      PrivateFiles.restrict(opened.current()); // The root of a volume may belong to another user.
       return opened;
     } catch (IOException | RuntimeException e) {
       try (opened) {
@@ -171,6 +174,7 @@ public final class StateDirectory implements AutoCloseable {
     Path target = newScratch();
     try {
       checkpoint.writeTo(target);
+      PrivateFiles.restrict(target);
       List<Path> content = PackedDirectory.list(target);
       return new SeekableCapture() {
         private volatile @Nullable PackedLayout layout;

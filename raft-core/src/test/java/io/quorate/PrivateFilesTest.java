@@ -8,6 +8,8 @@ import io.quorate.fixtures.Steady;
 import io.quorate.memory.MemoryNetwork;
 import io.quorate.model.NodeId;
 import io.quorate.spi.disk.PrivateFiles;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileSystem;
@@ -95,11 +97,31 @@ class PrivateFilesTest {
   }
 
   @Test
+  void aDatabaseIsPrivateAlsoAfterARestore() throws IOException {
+    share(Files.createDirectory(share(volume).resolve("current")));
+    try (StateDirectory files = StateDirectory.open(volume)) {
+      assertThat(modeOf(files.current())).isEqualTo("rwx------");
+      ByteArrayOutputStream packed = new ByteArrayOutputStream();
+      try (var capture = files.capture(target -> share(Files.createDirectory(target)))) {
+        capture.writeTo(packed);
+        try (Stream<Path> all = Files.list(volume)) {
+          for (Path directory : all.filter(Files::isDirectory).toList()) {
+            assertThat(modeOf(directory)).isEqualTo("rwx------");
+          }
+        }
+      }
+      files.restore(new ByteArrayInputStream(packed.toByteArray()), () -> {});
+      assertThat(modeOf(files.current())).isEqualTo("rwx------");
+    }
+  }
+
+  @Test
   void aFileSystemWithoutModesWorks() throws IOException {
     try (FileSystem zip =
         FileSystems.newFileSystem(volume.resolve("files.zip"), Map.of("create", true))) {
       Path file = zip.getPath("data");
-      PrivateFiles.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE).close();
+      PrivateFiles.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)
+          .close();
       PrivateFiles.restrict(file);
       assertThat(file).exists();
     }

@@ -4,6 +4,7 @@ package io.quorate.storage.rocksdb;
 import io.quorate.spi.StorageDirectory;
 import io.quorate.spi.disk.DirectorySearch;
 import io.quorate.spi.disk.DiskLayout;
+import io.quorate.spi.disk.PrivateFiles;
 import io.quorate.text.FileErrors;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -74,8 +75,9 @@ final class DataDirectory implements AutoCloseable {
       if (Files.exists(path.resolve(ACKNOWLEDGED))) {
         directory.mark = AcknowledgedMark.open(path.resolve(ACKNOWLEDGED));
       } else {
-        Files.createDirectories(directory.database());
+        StorageDirectory.create(directory.database());
       }
+      PrivateFiles.restrict(directory.database());
       return directory;
     } catch (IOException | RuntimeException e) {
       try (lock) {

@@ -183,6 +183,18 @@ class DataDirectoryTest {
   }
 
   @Test
+  @DisplayName("only the owner can read an existing database")
+  @EnabledOnOs({OS.LINUX, OS.MAC})
+  void restrictsAnExistingDatabase() throws IOException {
+    RocksDbLogStorage.open(directory, B).close();
+    Path database = directory.resolve("rocksdb");
+    Files.setPosixFilePermissions(database, PosixFilePermissions.fromString("rwxr-xr-x"));
+    RocksDbLogStorage.open(directory, B).close();
+    assertThat(Files.getPosixFilePermissions(database))
+        .isEqualTo(PosixFilePermissions.fromString("rwx------"));
+  }
+
+  @Test
   @DisplayName("only the owner can read a new directory")
   @EnabledOnOs({OS.LINUX, OS.MAC})
   void createsPrivateDirectory() throws IOException {

@@ -710,7 +710,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
 
     /** Uses mutual TLS with these certificates. By default there is no TLS. */
     public Builder<C, R> tls(Tls certificates) {
-      settings.tls = certificates == null ? null : certificates.files();
+      settings.tls = requireNonNull(certificates, "certificates").files();
       return this;
     }
 

@@ -90,6 +90,9 @@ class TrustedNetworkTest {
   void nullDoesNotTurnTlsOff() {
     assertThatThrownBy(() -> NettyTransport.builder("c", N1).tls(null))
         .isInstanceOf(NullPointerException.class);
+    assertThatThrownBy(
+            () -> RaftClient.builder("c", Codec.int64(), Codec.int64()).tls(null))
+        .isInstanceOf(NullPointerException.class);
   }
 
   @ParameterizedTest
