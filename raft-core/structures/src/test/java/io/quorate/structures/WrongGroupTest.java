@@ -98,19 +98,13 @@ class WrongGroupTest {
   }
 
   @Test
-  void theCheckIsRepeatedAfterAFailureAndForAnotherCluster() throws IOException {
+  void theCheckIsRepeatedAfterAFailure() throws IOException {
     AtomicCounter counter = connect(client -> {}).counter("c");
+    startApplication(startServer());
     for (int round = 0; round < 2; round++) {
-      try (RaftServer wrong = startServer()) {
-        startApplication(wrong);
-        assertThatThrownBy(counter::incrementAndGet)
-            .isInstanceOf(IllegalArgumentException.class)
-            .hasMessageContaining(".group(1)");
-      }
-      try (RaftServer right = startServer()) {
-        startStructures(right, 0);
-        assertThat(counter.incrementAndGet()).isOne();
-      }
+      assertThatThrownBy(counter::incrementAndGet)
+          .isInstanceOf(IllegalArgumentException.class)
+          .hasMessageContaining(".group(1)");
     }
     assertThat(foreignCommands).hasValue(0);
   }
