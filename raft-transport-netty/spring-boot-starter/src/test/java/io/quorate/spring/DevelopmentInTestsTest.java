@@ -10,6 +10,9 @@ import org.springframework.boot.Banner;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationContextInitializer;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.StandardEnvironment;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.ContextConfiguration;
 import org.springframework.test.context.TestContext;
@@ -17,7 +20,18 @@ import org.springframework.test.context.TestContextManager;
 import org.springframework.test.context.TestPropertySource;
 
 class DevelopmentInTestsTest {
-  @ContextConfiguration(classes = Applications.Plain.class)
+  /** The build sets system properties and variables whose names begin with "quorate". */
+  static class WithoutTheBuild
+      implements ApplicationContextInitializer<ConfigurableApplicationContext> {
+    @Override
+    public void initialize(ConfigurableApplicationContext context) {
+      var sources = context.getEnvironment().getPropertySources();
+      sources.remove(StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME);
+      sources.remove(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME);
+    }
+  }
+
+  @ContextConfiguration(classes = Applications.Plain.class, initializers = WithoutTheBuild.class)
   @TestPropertySource(properties = "spring.main.cloud-platform=kubernetes")
   static class UsersTest {}
 
