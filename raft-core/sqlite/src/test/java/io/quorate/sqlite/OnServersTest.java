@@ -13,6 +13,7 @@ import io.quorate.ReadConsistency;
 import io.quorate.Recovery;
 import io.quorate.StateMachine;
 import io.quorate.fixtures.Await;
+import io.quorate.fixtures.Frozen;
 import io.quorate.memory.MemoryNetwork;
 import io.quorate.model.NodeId;
 import java.io.IOException;
@@ -55,11 +56,28 @@ class OnServersTest {
   }
 
   private void assertUnpredictable(Applied<String> applied) throws Exception {
+    assertThat(guess(applied)).isNotEqualTo(applied.result());
+  }
+
+  private String guess(Applied<String> applied) throws Exception {
     String time = applied.result().split("\\|", -1)[1];
     try (Scripts guesser = new Scripts(home.resolve("guesser"))) {
-      assertThat(guesser.apply(new Entry<>(applied.index(), 1, Instant.parse(time), TOKEN, 1)))
-          .endsWith(time)
-          .isNotEqualTo(applied.result());
+      return guesser.apply(new Entry<>(applied.index(), 1, Instant.parse(time), TOKEN, 1));
+    }
+  }
+
+  @Test
+  void anOldDatabaseKeepsItsNumbersUntilTheUpgradeIsFinished() throws Exception {
+    Frozen.unzip(FrozenReplayTest.archives().get(0), home);
+    try (var node = FrozenReplayTest.start(new Scripts(home.resolve("state")), home)) {
+      Applied<String> old = node.propose(TOKEN).join();
+      assertThat(guess(old)).isEqualTo(old.result());
+      node.finishUpgrade().join();
+      assertUnpredictable(node.propose(TOKEN).join());
+      node.snapshot().join();
+    }
+    try (var node = FrozenReplayTest.start(new Scripts(home.resolve("state")), home)) {
+      assertUnpredictable(node.propose(TOKEN).join());
     }
   }
 

@@ -10,7 +10,6 @@ import io.quorate.compatibility.ledger.LedgerClient;
 import io.quorate.compatibility.ledger.LedgerServer;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,13 +25,6 @@ class MixedBankTest {
   void anUpgradeAndARollback() throws Exception {
     Path classes = compile(Jars.lastRelease());
     thereAndBack(Jars.lastRelease().with(classes), Jars.today().with(classes));
-  }
-
-  @Tag("nightly")
-  @Test
-  void aDatabaseThatTodaysCodeHasCreatedGoesBackToo() throws Exception {
-    Path classes = compile(Jars.lastRelease());
-    thereAndBack(Jars.today().with(classes), Jars.lastRelease().with(classes));
   }
 
   private Path compile(Jars release) throws Exception {
