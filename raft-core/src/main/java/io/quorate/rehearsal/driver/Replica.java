@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** One instance of the state machine, which gets its calls in the order that a server keeps. */
 final class Replica {
   private static final @Nullable Class<?> POSITION = find("io.quorate.StatePosition");
+  private static final @Nullable Class<?> SQLITE = find("io.quorate.sqlite.SqliteStateMachine");
   private static final @Nullable Class<?> DURABLE = find("io.quorate.DurableStateMachine");
   private static final @Nullable Class<?> TIMED = find("io.quorate.TimedStateMachine");
   private static final @Nullable Class<?> HOOKS = find("io.quorate.runtime.hook.StateMachineHooks");
@@ -69,7 +70,9 @@ final class Replica {
     secret = next;
     if (HOOKS != null) {
       HOOKS.getMethod("useRulesOfLog", Object.class, Bytes.class).invoke(null, machine, next);
-    } else if (!next.isEmpty() && machine.getClass().getName().equals(Driver.TYPED)) {
+    } else if (!next.isEmpty()
+        && (machine.getClass().getName().equals(Driver.TYPED)
+            || (SQLITE != null && SQLITE.isInstance(machine)))) {
       throw new IllegalArgumentException("the group has the rules of a later release than preview"
           + " 9, because it is new or its upgrade is finished. So there is no way back");
     }
