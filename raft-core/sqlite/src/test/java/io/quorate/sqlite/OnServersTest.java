@@ -98,7 +98,7 @@ class OnServersTest {
   @Test
   void aWrappedDatabaseStopsItsServerBeforeItAppliesAnything() throws Exception {
     try (Scripts db = new Scripts(home.resolve("a"));
-        var node = start(db::apply, new MemoryNetwork(), SELF, Map.of(SELF, ""))) {
+        var node = start(entry -> db.apply(entry), new MemoryNetwork(), SELF, Map.of(SELF, ""))) {
       assertThatThrownBy(node.propose("SELECT 1")::join).hasCauseInstanceOf(RaftException.class);
       Await.until(() -> node.status().stopReason() != null);
       assertThat(node.status().stopReason()).contains("no other one may wrap it");
