@@ -278,8 +278,9 @@ public final class RulesSwitch {
     if (!hasOldRules()) {
       return false;
     }
-    return core.isLeader() && core.termAt(applied) == core.term()
-        ? !isFounding && term == core.term() && (!hasAppended || !start.isLogNew)
-        : !start.isLogNew && applied >= Math.min(foundIndex, core.lastIndex());
+    if (core.isLeader() && core.termAt(applied) == core.term()) {
+      return !isFounding && term == core.term() && (!hasAppended || !start.isLogNew);
+    }
+    return !start.isLogNew && applied >= Math.min(foundIndex, core.lastIndex());
   }
 }
