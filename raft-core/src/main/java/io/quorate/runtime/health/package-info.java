@@ -5,7 +5,7 @@
  *
  * <p>Runs on the thread that asks. May use {@code rules}, {@code apply}, {@code backpressure},
  * {@code digest}, {@code metrics}, {@code read}, {@code request}, {@code storage}, {@code context},
- * {@code network} and {@code worker}.
+ * {@code hook}, {@code network} and {@code worker}.
  *
  * <p>Only the server that knows a problem best reports it, so one cause gives one finding. The
  * leader reports a member that is unreachable, lags, has lost its disk or has a wrong clock. Each

@@ -3,7 +3,7 @@
  * Meters for commands, syncs, elections and snapshots, and the events for the Flight Recorder.
  *
  * <p>The thread that does the work updates its meter, and any thread may read it. May use
- * {@code context}, {@code network} and {@code worker}.
+ * {@code context}, {@code hook}, {@code network} and {@code worker}.
  *
  * <p>Percentiles cover one to two minutes in buckets 12.5 % wide, because HdrHistogram needs too
  * much memory for thousands of groups. The same meters emit the Flight Recorder events. Micrometer
