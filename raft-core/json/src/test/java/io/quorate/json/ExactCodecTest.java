@@ -30,6 +30,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
 import java.util.SortedSet;
@@ -249,6 +251,16 @@ class ExactCodecTest {
         refused(
             "date: it comes back with another value",
             o -> o.date = Timestamp.from(Instant.ofEpochSecond(0, 1000))));
+  }
+
+  record Jobs(Queue<Integer> queue) {}
+
+  @Test
+  void aQueueMustNotLoseItsPriorities() {
+    Jobs jobs = new Jobs(new PriorityQueue<>(List.of(5, 1, 4, 2, 3)));
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> JsonCodec.of(Jobs.class).encode(jobs))
+        .withMessageContaining("queue: it loses its priorities");
   }
 
   @ParameterizedTest(name = "{0}")

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -322,6 +323,11 @@ public record CollectionBehaviour(
     } else if (order != Order.ANY && copy.order == Order.ANY && size > 1 && !isTracked) {
       // A state keeps each hash table in an order, which nobody has asked for.
       return "it loses its order in a " + copy.type.getName() + ". Declare a Set or a Map.";
+    } else if (order == Order.HEAP
+        && copy.order != Order.HEAP
+        && size > 1
+        && declared.javaType().isTypeOrSubTypeOf(Queue.class)) {
+      return "it loses its priorities in a " + copy.type.getName() + ". Declare a PriorityQueue.";
     }
     // A subclass of a class such as ArrayList has its fields beside the elements.
     boolean hasMore = type != copy.type
