@@ -139,11 +139,7 @@ public abstract class SqliteStateMachine<C, R> extends StateMachineHooks
 
   @Override
   public final R apply(Entry<C> entry) {
-    if (rules == null && WorkerThread.isCurrent()) {
-      // Its log may need the old rules, and an exception would fail only this command.
-      throw new AssertionError(
-          "a SqliteStateMachine must be the state machine of its node, and no other one may wrap it");
-    }
+    requireOwnNode();
     boolean hasCurrentRules = rules != Rules.PREVIEW_9;
     applying = Thread.currentThread();
     try {
@@ -282,7 +278,16 @@ public abstract class SqliteStateMachine<C, R> extends StateMachineHooks
 
   @Override
   public final void endBatch(StatePosition position) throws SQLException, IOException {
+    requireOwnNode(); // So the first upgraded server stops, also in a cluster without commands.
     runner.commit(position);
+  }
+
+  private void requireOwnNode() {
+    if (rules == null && WorkerThread.isCurrent()) {
+      // Its log may need the old rules, and an exception would fail only this command.
+      throw new AssertionError(
+          "a SqliteStateMachine must be the state machine of its node, and no other one may wrap it");
+    }
   }
 
   @Override

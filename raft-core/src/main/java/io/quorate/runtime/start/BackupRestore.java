@@ -41,6 +41,9 @@ public final class BackupRestore {
   /** A restore moves the index by a multiple of this step, so that the former one is recognised. */
   private static final long INDEX_STEP = 1 << 20;
 
+  /** Number of entries after its last command with which a backup's state is still recognised. */
+  private static final long MAX_TRAILING_ENTRIES = 1 << 12;
+
   /** Distance to the indexes of the old cluster if the clock is behind them. */
   private static final long BLIND_JUMP = 1L << 40;
 
@@ -134,6 +137,20 @@ public final class BackupRestore {
   static boolean isMoved(EntryId ofBackup, EntryId restored) {
     long jump = restored.index() - ofBackup.index();
     return ofBackup.term() == restored.term() && jump >= 0 && jump % INDEX_STEP == 0;
+  }
+
+  /**
+   * Returns whether a snapshot begins a restored cluster, and would replace a state that is not the
+   * backup's. Only the remainder of the backup's index is known, and its last command may lie a few
+   * entries before that.
+   */
+  static boolean wouldReplace(SnapshotMetadata snapshot, long lastApplied) {
+    long begin = snapshot.lastIncluded().index();
+    return begin >= BLIND_JUMP
+        && snapshot.configurationIndex() == begin
+        && lastApplied > 0
+        && begin - lastApplied >= INDEX_STEP
+        && (begin - lastApplied) % INDEX_STEP > MAX_TRAILING_ENTRIES;
   }
 
   private void requireEmpty(GroupId group) throws IOException {

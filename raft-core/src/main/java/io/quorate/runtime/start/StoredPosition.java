@@ -43,6 +43,10 @@ final class StoredPosition {
     return position.index();
   }
 
+  boolean hasCluster() {
+    return !position.cluster().isEmpty();
+  }
+
   /**
    * Returns whether the state comes from the backup with which this cluster has begun. It has the
    * identity of the old cluster until its first batch, which a crash may have prevented.
@@ -93,6 +97,12 @@ final class StoredPosition {
     return new IllegalStateException("the state of " + group + " " + state
         + ", but the log begins after " + log.base().lastIncluded()
         + ", and only a database had the state up to there" + ADVICE);
+  }
+
+  /** Returns the refusal of a state that a restored backup would replace. */
+  static IllegalStateException besideBackup(GroupId group, long index) {
+    return new IllegalStateException("the state of " + group + " ends at index " + index
+        + ", but the log begins with a backup of another index" + ADVICE);
   }
 
   private IllegalStateException refusal(String contradiction) {

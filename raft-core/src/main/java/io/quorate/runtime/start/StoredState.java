@@ -202,6 +202,11 @@ public final class StoredState {
     } else if (position != null) {
       position.requireFit(log);
     }
+    if (newest != null
+        && (position == null || !position.hasCluster())
+        && BackupRestore.wouldReplace(newest, lastApplied)) {
+      throw StoredPosition.besideBackup(group, lastApplied);
+    }
     if (newest == null && log.base().lastIncluded().index() > 0) {
       throw chosen.isStateBehind()
           ? StoredPosition.behind(group, reported, log)

@@ -180,6 +180,8 @@ class StartsTest {
     server.onCreated();
 
     assertThatThrownBy(() -> server.start(journal)).hasMessageContaining("another cluster");
+    journal.position = StatePosition.ofIndex(journal.position.index());
+    assertThatThrownBy(() -> server.start(journal)).hasMessageContaining("begins with a backup");
     assertThat(journal.committed).isEqualTo("ab");
   }
 

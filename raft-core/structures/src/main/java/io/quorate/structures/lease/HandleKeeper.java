@@ -247,6 +247,12 @@ public final class HandleKeeper {
     long millis;
     synchronized (this) {
       if (handle.user != null && handle.user.refersTo(null) && !handle.isReleasing) {
+        if (handle.renewalMillis > 0) {
+          LOG.warn(
+              "Nothing refers to the handle of {} any more, so its lease will run out. Keep the"
+                  + " handle until you close it, or use withLease or withAutoRenewal",
+              handle.lease.lock);
+        }
         renewer.remove(handle.lease, handle.renewalMillis);
         handle.renewalMillis = 0;
       }
