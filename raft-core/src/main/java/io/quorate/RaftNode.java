@@ -62,7 +62,7 @@ import org.jspecify.annotations.Nullable;
  * node.read(counter::value).thenAccept(System.out::println);
  * }</pre>
  *
- * <p>Guide: {@code docs/quick-start.md}.
+ * <p>Guide: {@code docs/use/state-machines.md}.
  *
  * <h2>Futures</h2>
  *

@@ -48,7 +48,7 @@
  * <p>As long as a quorum, which is a majority of the voters, is running, the state is available and
  * no acknowledged command is lost.
  *
- * <p>Guide: {@code docs/quick-start.md}.
+ * <p>Guide: {@code docs/use/state-machines.md}.
  *
  * <h2>Where to read on</h2>
  *

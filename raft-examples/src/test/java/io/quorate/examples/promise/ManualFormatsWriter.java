@@ -19,7 +19,6 @@ class ManualFormatsWriter {
       "README.md",
       "docs/README.md",
       "docs/tutorial.md",
-      "docs/quick-start.md",
       "docs/use",
       "docs/operate",
       "docs/understand");

@@ -15,9 +15,9 @@ class ReadmeTest {
   private static final String PACKAGE = "java/io/quorate/examples/quickstart/";
 
   @Test
-  void theQuickStartShowsTheCounter() throws IOException {
-    assertThat(CodeBlocks.shownBy("docs/quick-start.md"))
-        .containsExactly(inUsersPackage("Counter.java"), inUsersPackage("CounterServer.java"));
+  void thePageAboutStateMachinesBeginsWithTheCounter() throws IOException {
+    assertThat(CodeBlocks.shownBy("docs/use/state-machines.md"))
+        .startsWith(inUsersPackage("Counter.java"), inUsersPackage("CounterServer.java"));
   }
 
   @Test

@@ -20,8 +20,8 @@ enum Excuse {
       "These promises need a deterministic state machine, and a majority of the"
           + " voters with intact disks"),
   UNFINISHED_CHANGE(
-      "exceptions.md", "Until a change is committed, a majority of the new voters must run too"),
-  ONLY_WITNESSES("exceptions.md", "a group that only a diverged server or a witness could lead");
+      "limits.md", "Until a change is committed, a majority of the new voters must run too"),
+  ONLY_WITNESSES("limits.md", "a group that only a diverged server or a witness could lead");
 
   /** The page in {@code docs/understand} that names this case. */
   final String page;
