@@ -149,7 +149,7 @@ class AliasTest {
   void aChangeThroughALazyIndexIsTakenBack() {
     var replica = new BareReplica<>(SERVICE);
     run(replica, club -> club.plans.put("ann", new Plan()));
-    run(replica, club -> club.lazyPlans.getValue().size());
+    run(replica, club -> assertThat(club.lazyPlans.getValue()).hasSize(1));
     run(replica, club -> {
       club.lazyPlans.getValue().get("ann").limit = 5;
       throw new RefusedException("no");
@@ -159,6 +159,7 @@ class AliasTest {
 
   @ParameterizedTest
   @EnumSource
+  @SuppressWarnings("ModifyCollectionInEnhancedForLoop") // It only replaces values.
   void anEntryShowsWhatItsMapHasNow(Rules rules) {
     var replica = new BareReplica<>(SERVICE, rules);
     List<String> seen = new ArrayList<>();

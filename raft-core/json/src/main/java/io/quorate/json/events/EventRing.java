@@ -106,7 +106,7 @@ public final class EventRing {
   }
 
   private static long weightOf(Bytes event) {
-    return event.size() + OVERHEAD_BYTES;
+    return (long) event.size() + OVERHEAD_BYTES;
   }
 
   /** Returns the events of the last entry. */
