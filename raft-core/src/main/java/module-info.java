@@ -77,6 +77,7 @@ module io.quorate {
       quorate.cli,
       io.quorate.json,
       io.quorate.micrometer,
+      io.quorate.spring,
       io.quorate.sqlite,
       io.quorate.storage.rocksdb,
       io.quorate.structures,

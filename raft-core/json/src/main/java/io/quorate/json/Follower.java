@@ -131,8 +131,6 @@ final class Follower<R extends @Nullable Object, E> {
         any -> {});
   }
 
-
-
   private void end(Throwable failure) {
     boolean isClosed =
         failure instanceof NodeStoppedException || failure instanceof UnavailableException;

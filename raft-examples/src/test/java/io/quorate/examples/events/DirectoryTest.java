@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.examples.events;
-import io.quorate.transport.netty.loopback.LoopbackPorts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -19,6 +18,7 @@ import io.quorate.json.TypedTests;
 import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NettyTransport;
+import io.quorate.transport.netty.loopback.LoopbackPorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

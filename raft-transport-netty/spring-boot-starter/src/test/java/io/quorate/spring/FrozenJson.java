@@ -63,8 +63,7 @@ final class FrozenJson {
   static final Frozen EXTREMES = new Frozen(FrozenShop.MODULE, "json-extremes.txt");
 
   /**
-   * The samples for which preview 3 has written other bytes on JDK 25. Later releases write them
-   * {@link #withTypedJdkClasses}.
+   * The samples for which preview 3 has written other bytes on JDK 25. Later releases read them.
    */
   static final Frozen OF_JDK_25 = new Frozen(FrozenShop.MODULE, "json-jdk-25.txt");
 

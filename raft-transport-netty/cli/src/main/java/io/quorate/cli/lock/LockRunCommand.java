@@ -114,8 +114,8 @@ public final class LockRunCommand extends ClusterCommand {
   public int run(RaftClient<Bytes, Bytes> client) throws Exception {
     try (Structures structures = RemoteStructures.connect(cluster(), lease, this::configure)) {
       // With a lease of its own, only Renewals renews the handle.
-      LeasedLock lock = ArgumentConverters.checked("NAME", () -> structures.leasedLock(name))
-          .withLease(lease);
+      LeasedLock lock =
+          ArgumentConverters.checked("NAME", () -> structures.leasedLock(name)).withLease(lease);
       // A wait for the lock would hide a wrong address.
       awaitFirstAnswer(client, structures.counter("-").getAsync());
       try (shell;
