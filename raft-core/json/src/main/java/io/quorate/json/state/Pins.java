@@ -43,12 +43,12 @@ final class Pins {
     return (hasView && !isConverted(place)) || (!pinned.isEmpty() && pinned.contains(collection));
   }
 
-  /** Returns whether a view in this place is refused or replaced by a copy. */
   /** Returns whether anything but the stored state may refer to a new object. */
   boolean mayBeIndexed(Object value) {
     return places.hasNestedTransients || places.hasForeignHolders || indexed.contains(value);
   }
 
+  /** Returns whether a view in this place is refused or replaced by a copy. */
   private boolean isConverted(Place place) {
     return place.isStored() && places.journal.rules == Rules.CURRENT;
   }
