@@ -94,7 +94,8 @@ class AdministrationTest {
 
   @Test
   void finishesTheUpgradeOnlyWithAConfirmation() {
-    assertThat(servers.run("finish-upgrade").err()).contains("--yes");
+    Run declined = Run.answering("no", TestServers.with(servers.address("n1"), "finish-upgrade"));
+    assertThat(declined.err()).contains("--yes");
     assertThat(servers.run("finish-upgrade", "--yes").out()).contains("The upgrade is finished.");
     Run all = servers.run("finish-upgrade", "--all-groups", "--yes", "--json");
     assertThat(all.out()).contains("\"done\":[0]");

@@ -4,10 +4,7 @@ package io.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.NodeId;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,13 +31,13 @@ class ForceConfigurationTest {
       servers.stop("n1");
       servers.stop("n2");
 
-      Run unconfirmed = answer("no", servers.with("force-configuration", "n3"));
+      Run unconfirmed = Run.answering("no", servers.with("force-configuration", "n3"));
       assertThat(unconfirmed.err())
           .contains("Only [n3] will be members, instead of [n1, n2, n3]", "Nothing was changed");
       assertThat(unconfirmed.code()).isEqualTo(1);
-      Run forced = answer("yes", servers.with("force-configuration", "n3", "--json"));
+      Run forced = Run.answering("yes", servers.with("force-configuration", "n3", "--json"));
       while (forced.err().contains("in a few seconds")) {
-        forced = answer("yes", servers.with("force-configuration", "n3", "--json"));
+        forced = Run.answering("yes", servers.with("force-configuration", "n3", "--json"));
       }
       assertThat(forced.out()).isEqualToIgnoringNewLines("{\"voters\":[\"n3\"]}");
       assertThat(forced.code()).isZero();
@@ -68,7 +65,7 @@ class ForceConfigurationTest {
         servers.stop(id);
       }
 
-      Run unconfirmed = answer("no", "force-configuration", "n3", "--data", directory);
+      Run unconfirmed = Run.answering("no", "force-configuration", "n3", "--data", directory);
       assertThat(unconfirmed.err()).contains("are lost for good", "Nothing was changed", "--yes");
       assertThat(unconfirmed.code()).isEqualTo(1);
       assertThat(Run.of("force-configuration", "n3", "--data", directory, "--highest-token=0")
@@ -77,8 +74,8 @@ class ForceConfigurationTest {
       assertThat(servers.run("force-configuration", "n3", "--highest-token=77").err())
           .contains("needs --data");
       long clock = System.currentTimeMillis();
-      Run forced =
-          answer("yes", "force-configuration", "n3", "--data", directory, "--highest-token=77");
+      Run forced = Run.answering(
+          "yes", "force-configuration", "n3", "--data", directory, "--highest-token=77");
       assertThat(forced.out()).contains("[n3]", "with its old data of a forced group");
       assertThat(forced.code()).isZero();
 
@@ -141,16 +138,5 @@ class ForceConfigurationTest {
         "--all-groups",
         "--yes",
         "--highest-token=" + token);
-  }
-
-  /** Runs a command that reads this line from the standard input. */
-  private static Run answer(String line, String... command) {
-    InputStream before = System.in;
-    System.setIn(new ByteArrayInputStream((line + "\n").getBytes(StandardCharsets.US_ASCII)));
-    try {
-      return Run.of(command);
-    } finally {
-      System.setIn(before);
-    }
   }
 }

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.cli;
 
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 
 /**
  * The result of a command.
@@ -21,5 +24,16 @@ record Run(int code, String out, String err) {
         .setErr(new PrintWriter(err, true))
         .execute(args);
     return new Run(code, out.toString(), err.toString());
+  }
+
+  /** Runs a command that reads this line from the standard input. */
+  static Run answering(String line, String... command) {
+    InputStream before = System.in;
+    System.setIn(new ByteArrayInputStream((line + "\n").getBytes(StandardCharsets.US_ASCII)));
+    try {
+      return of(command);
+    } finally {
+      System.setIn(before);
+    }
   }
 }
