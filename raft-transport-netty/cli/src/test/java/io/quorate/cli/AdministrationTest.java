@@ -94,7 +94,7 @@ class AdministrationTest {
 
   @Test
   void finishesTheUpgradeOnlyWithAConfirmation() {
-    Run declined = Run.answering("no", TestServers.with(servers.address("n1"), "finish-upgrade"));
+    Run declined = Run.answering("no", servers.with("finish-upgrade"));
     assertThat(declined.err()).contains("--yes");
     assertThat(servers.run("finish-upgrade", "--yes").out()).contains("The upgrade is finished.");
     Run all = servers.run("finish-upgrade", "--all-groups", "--yes", "--json");
