@@ -4,6 +4,7 @@ package io.quorate.testing.liveness;
 import io.quorate.core.api.CoreStatus;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;
+import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import io.quorate.testing.liveness.Verdict.Fault;
 import io.quorate.testing.scenario.cluster.Cluster;
@@ -85,7 +86,7 @@ final class Play {
     return node.isUp() && node.status().role() == RaftRole.LEADER;
   }
 
-  /** Runs a command or {@link #NOTICE}. With leases, each deposed leader gets reads meanwhile. */
+  /** Runs a command or {@link #NOTICE}. Servers that have missed a newer leader get reads. */
   void step(String step) {
     if (step.equals(NOTICE)) {
       heartbeats.notice();
@@ -105,6 +106,22 @@ final class Play {
       if (node.setup().config().lease && leads(node) && node.term() < committed.term()) {
         run("read " + node + " late" + lines.size() + " lease");
       }
+      if (node.isUp()
+          && !isWitness(node)
+          && node.leader() != null
+          && node.term() < committed.term()) {
+        readThroughLeader(node);
+      }
+    }
+  }
+
+  /** A follower's request can confirm its own read, so that the leader begins no round. */
+  private void readThroughLeader(Node node) {
+    NodeId leader = node.leader();
+    run("read " + node + " old" + lines.size());
+    if (!leads(node)) {
+      run("deliver " + node + "->" + leader);
+      run("deliver " + leader + "->" + node);
     }
   }
 

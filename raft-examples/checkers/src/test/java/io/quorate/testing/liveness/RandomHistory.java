@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Draws a history while it plays it, so that each step fits the state of the cluster. Each seed has
@@ -63,6 +64,10 @@ final class RandomHistory {
     weigh(2, () -> onLeader(leader -> step("transfer " + leader + "->" + pick(play.nodes()))));
     weigh(2, () -> onRunning(node -> step("forget-leader " + node)));
     weigh(1, () -> on(node -> true, this::wipe));
+    weigh(10, () -> onLeader(this::leadAgain));
+    weigh(6, () -> onRunning(this::read));
+    weigh(6, () -> onRunning(this::repeatAround));
+    weigh(6, () -> onLeader(this::split));
     events.add(this::passTime);
   }
 
@@ -80,6 +85,7 @@ final class RandomHistory {
         pick(events).run();
       }
       sometimes(() -> onLeader(oneIn(3) ? this::isolate : this::depose));
+      sometimes(() -> onLeader(this::split));
       chooseMinority();
       return new Ending(play, down).judge();
     } catch (Play.Broken e) {
@@ -234,6 +240,53 @@ final class RandomHistory {
       sometimes(() -> step("run " + random.nextInt(1, 1000) + "ms"));
     }
     sometimes(() -> step("run 1000ms"));
+  }
+
+  private void read(Node node) {
+    step("read " + node + " r" + steps.size());
+    sometimes(() -> step("deliver"));
+  }
+
+  /** Lets a leader restart and lead again, so that it uses the numbers of its rounds twice. */
+  private void leadAgain(Node leader) {
+    for (int left = random.nextInt(4); left > 0; left--) {
+      step("read " + leader + " r" + steps.size());
+      step("deliver");
+    }
+    step("restart " + leader);
+    elect(leader);
+    sometimes(() -> step("deliver"));
+    sometimes(() -> repeatAround(leader));
+  }
+
+  /** Delivers earlier messages from and to a server, and often their answers. */
+  private void repeatAround(Node node) {
+    for (int left = random.nextInt(1, 6); left > 0; left--) {
+      repeat(message -> message.from().equals(node.id()) || message.to().equals(node.id()));
+    }
+    sometimes(() -> step("deliver"));
+  }
+
+  /** Cuts a leader off, alone or with one other server, and lets the rest go on. */
+  private void split(Node leader) {
+    List<Node> inside = Stream.of(leader, pick(play.nodes())).distinct().toList();
+    List<Node> outside = new ArrayList<>(play.nodes());
+    outside.removeAll(inside);
+    for (Node other : outside) {
+      for (Node node : inside) {
+        step("block " + node + "->" + other);
+        step("block " + other + "->" + node);
+      }
+    }
+    if (oneIn(2)) {
+      // The others then elect a new leader before the old one steps down.
+      outside.stream().filter(Node::isUp).forEach(other -> step("forget-leader " + other));
+    }
+    for (int left = random.nextInt(2, 8); left > 0; left--) {
+      step("run 200ms");
+    }
+    sometimes(() -> repeatAround(leader));
+    sometimes(() -> step("heal"));
   }
 
   private void passTime() {

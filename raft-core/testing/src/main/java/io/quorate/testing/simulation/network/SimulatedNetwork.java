@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.simulation.network;
 
+import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.ExtensionMessage;
 import io.quorate.message.Message;
 import io.quorate.message.SnapshotChunk;
@@ -64,6 +65,7 @@ public final class SimulatedNetwork {
     final SplittableRandom random;
     long extraLatency;
     long maxMessageBytes = Long.MAX_VALUE;
+    boolean losesAcknowledgements;
     long lastArrival;
     long lastChunkArrival;
 
@@ -183,6 +185,11 @@ public final class SimulatedNetwork {
     lane(new Link(from, to)).maxMessageBytes = bytes;
   }
 
+  /** Drops the answers of one server to the entries and heartbeats of another from now on. */
+  public void loseAcknowledgements(NodeId from, NodeId to) {
+    lane(new Link(from, to)).losesAcknowledgements = true;
+  }
+
   /** Limits the bandwidth from one server to another from now on. */
   public void throttle(NodeId from, NodeId to, long bytesPerSecond) {
     if (bytesPerSecond < 1) {
@@ -222,6 +229,7 @@ public final class SimulatedNetwork {
     for (Lane lane : lanes.values()) {
       lane.extraLatency = 0;
       lane.maxMessageBytes = Long.MAX_VALUE;
+      lane.losesAcknowledgements = false;
       if (lane.throttle != null) {
         lane.throttle.end();
         lane.throttle = null;
@@ -326,7 +334,8 @@ public final class SimulatedNetwork {
   private void transmit(Message message, Link link, Lane lane) {
     boolean isTooLarge = lane.maxMessageBytes != Long.MAX_VALUE
         && ThrottledLink.size(message) > lane.maxMessageBytes;
-    if (isTooLarge || (loss > 0 && lane.random.nextDouble() < loss)) {
+    boolean isLostAnswer = lane.losesAcknowledgements && message instanceof AppendEntriesResponse;
+    if (isTooLarge || isLostAnswer || (loss > 0 && lane.random.nextDouble() < loss)) {
       observer.disturbed("loss");
       return;
     }

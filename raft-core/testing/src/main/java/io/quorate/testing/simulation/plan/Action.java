@@ -114,6 +114,9 @@ public sealed interface Action {
     public static final long BELOW_ANY_COMMAND = 90;
   }
 
+  /** Drops only the answers of one server to the entries and heartbeats of another. */
+  record LoseAcknowledgements(NodeId from, NodeId to) implements Fault {}
+
   /** Drops all messages to a server. Its own messages still arrive. */
   record Deafen(NodeId server) implements Fault {}
 

@@ -104,6 +104,9 @@ public enum RunFeature {
   /** During the faults, leaders raise the version of the commands once all members support it. */
   AUTOMATIC_VERSION(8, draft -> new RolloutScripts(draft).upgrade()),
 
+  /** Links lose the acknowledgements of entries, and nothing else. */
+  LOST_ACKNOWLEDGEMENTS(6, AcknowledgementScripts::draw),
+
   // Only runs of the built-in workload have the following features; see isAboutLoad.
 
   /** The groups take turns on few threads, and each call of a state machine or the log is slow. */

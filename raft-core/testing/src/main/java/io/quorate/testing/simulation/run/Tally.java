@@ -53,7 +53,9 @@ public final class Tally {
   /** Creates a tally in which all known faults and operations have the count 0. */
   public Tally() {
     ActionText.kinds(Action.Fault.class).forEach(kind -> faults.put(kind, 0L));
-    faults.remove("lose-large"); // A user's report names no fault that its runs never draw.
+    // A user's report names no fault that its runs never draw.
+    faults.remove("lose-large");
+    faults.remove("lose-acknowledgements");
     for (String disturbance : DISTURBANCES) {
       faults.put(disturbance, 0L);
     }

@@ -75,6 +75,9 @@ final class Faults<C, R, S extends StateMachine<C, R>> {
       long bytes = ThrottledLink.HEADER_BYTES + lose.weight();
       return onLink(lose.from(), lose.to(), (from, to) -> network.loseAbove(from, to, bytes));
     }
+    if (fault instanceof Action.LoseAcknowledgements lose) {
+      return onLink(lose.from(), lose.to(), network::loseAcknowledgements);
+    }
     if (fault instanceof Action.SlowLink slow) {
       long nanos = TimeUnit.MICROSECONDS.toNanos(slow.micros());
       delays.slowLink(nanos);
