@@ -7,6 +7,7 @@ import io.quorate.Codec;
 import io.quorate.OutcomeUnknownException;
 import io.quorate.json.format.StoredJson;
 import io.quorate.json.format.VersionMarks;
+import io.quorate.json.format.typed.FormatLog;
 import io.quorate.model.Bytes;
 import java.io.IOException;
 import java.util.function.Function;
@@ -41,6 +42,23 @@ final class Replies {
   @SuppressWarnings("NullAway") // JSON has a null.
   Bytes encode(@Nullable Object result) {
     return codec.encode(result);
+  }
+
+  /**
+   * Encodes the result of a command, or throws if the command must fail because its result would
+   * change. All servers reach the same verdict, whether they need the bytes or not.
+   */
+  @SuppressWarnings("NullAway")
+  Bytes encodeOfCommand(Object command, @Nullable Object result, boolean isNeeded) {
+    if (!json.isExact(result)) {
+      return encode(result);
+    }
+    try {
+      return isNeeded ? Bytes.wrap(json.writeExact(result)) : LOST;
+    } catch (IOException | RuntimeException e) {
+      FormatLog.onLostResult(command.getClass(), e);
+      return LOST;
+    }
   }
 
   /**

@@ -72,6 +72,7 @@ public final class TypedStateMachine<S> extends StateMachineHooks
   private boolean awaitsRules;
 
   private boolean hasTakenBack;
+  private boolean ignoresNextResult;
 
   /** Creates a replica, unless the service has these faults of its types, or further ones. */
   TypedStateMachine(TypedService<S> service, List<String> faults) {
@@ -184,6 +185,11 @@ public final class TypedStateMachine<S> extends StateMachineHooks
   }
 
   @Override
+  protected void ignoreNextResult() {
+    ignoresNextResult = true;
+  }
+
+  @Override
   protected void useHistory(LogHistory history) {
     events.ring.useHistory(history);
   }
@@ -230,6 +236,8 @@ public final class TypedStateMachine<S> extends StateMachineHooks
       throw new AssertionError(
           "a TypedStateMachine must be the state machine of its node, and no other one may wrap it");
     }
+    boolean needsResult = !ignoresNextResult;
+    ignoresNextResult = false;
     TypedCommand<S, ?> command = entry.command();
     Replies replies = service.commands.repliesOf(command);
     service.commands.requireSupport(command, entry.version());
@@ -241,7 +249,7 @@ public final class TypedStateMachine<S> extends StateMachineHooks
     tracked.begin();
     try {
       reply = rules == Rules.CURRENT
-          ? applyWholly(command, context, replies)
+          ? applyWholly(command, context, replies, needsResult)
           : applyAsPreview9(command, context, replies);
     } catch (Exception e) { // Kotlin and Lombok also throw checked exceptions.
       tracked.rollBack();
@@ -253,7 +261,8 @@ public final class TypedStateMachine<S> extends StateMachineHooks
     return reply;
   }
 
-  private Bytes applyWholly(TypedCommand<S, ?> command, CommandContext context, Replies replies) {
+  private Bytes applyWholly(
+      TypedCommand<S, ?> command, CommandContext context, Replies replies, boolean needsResult) {
     Object result;
     try {
       result = command.apply(state(), context);
@@ -263,7 +272,7 @@ public final class TypedStateMachine<S> extends StateMachineHooks
       return Replies.of(e);
     }
     tracked.close();
-    Bytes reply = replies.encode(result);
+    Bytes reply = replies.encodeOfCommand(command, result, needsResult);
     tracked.commit();
     return reply;
   }

@@ -341,7 +341,8 @@ final class CommandApplier<C, R> {
 
   private void run(LogEntry entry, @Nullable PendingProposal<C, R> proposal)
       throws CommandFailure, NodeFailure {
-    R result = run(entry, proposal == null ? null : proposal.decoded());
+    C decoded = proposal == null ? null : proposal.decoded();
+    R result = run(entry, decoded, proposal != null || isResultKept(entry));
     if (hasCurrentRules && StateMachineHooks.isRefusal(stateMachine, result)) {
       sessions.onRefused();
       refusals = sessions.refused();
@@ -354,6 +355,12 @@ final class CommandApplier<C, R> {
       }
     }
     succeed(entry, result, proposal);
+  }
+
+  /** Returns whether every server keeps the result of a command, for its key or its client. */
+  private boolean isResultKept(LogEntry entry) {
+    return (keys != null && KeyedCommand.isIn(entry))
+        || (clients != null && entry.kind() != EntryKind.COMMAND && sessions.isOfClient());
   }
 
   private void succeed(LogEntry entry, R result, @Nullable PendingProposal<C, R> proposal) {
@@ -385,7 +392,8 @@ final class CommandApplier<C, R> {
     }
   }
 
-  private R run(LogEntry entry, @Nullable C decoded) throws CommandFailure, NodeFailure {
+  private R run(LogEntry entry, @Nullable C decoded, boolean needsResult)
+      throws CommandFailure, NodeFailure {
     // The callback of an earlier command may have interrupted this thread. That must not affect
     // this command.
     Thread.interrupted();
@@ -394,6 +402,9 @@ final class CommandApplier<C, R> {
     try {
       if (entry.time() != time.toEpochMilli()) {
         time = Instant.ofEpochMilli(entry.time());
+      }
+      if (!needsResult) {
+        StateMachineHooks.ignoreNextResult(stateMachine);
       }
       return stateMachine.apply(
           new Entry<>(entry.index(), entry.term(), time, command, version.current()));

@@ -55,6 +55,9 @@ public abstract class StateMachineHooks extends MeasuredState {
     return false;
   }
 
+  /** Says that nobody reads the result of the next command, except {@link #isRefusal}. */
+  protected void ignoreNextResult() {}
+
   /** Returns whether the last command had changed the state before its refusal, for rehearsals. */
   protected boolean hasTakenBack() {
     return false;
@@ -135,6 +138,13 @@ public abstract class StateMachineHooks extends MeasuredState {
   public static void requireVersion(Object machine, Object command, int version) {
     if (machine instanceof StateMachineHooks hooks) {
       hooks.requireVersion(command, version);
+    }
+  }
+
+  /** Calls {@link #ignoreNextResult()} if a state machine has it. */
+  public static void ignoreNextResult(Object machine) {
+    if (machine instanceof StateMachineHooks hooks) {
+      hooks.ignoreNextResult();
     }
   }
 

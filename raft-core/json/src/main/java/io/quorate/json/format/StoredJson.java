@@ -145,13 +145,21 @@ public final class StoredJson<T> {
 
   /** Returns a value as its receiver gets it, or throws as the codec does. */
   public T copyOf(T value) {
-    if (value != null
-        && declared.layoutOf(value).isImmutable()
-        && Exactness.IN_TRANSIT.holds(declared, value)) {
+    if (value != null && declared.layoutOf(value).isImmutable() && isExact(value)) {
       return value;
     }
     Codec<T> codec = codec();
     return codec.decode(codec.encode(value));
+  }
+
+  /** Returns true only if the codec would accept a value without reading it back. */
+  public boolean isExact(T value) {
+    return Exactness.IN_TRANSIT.holds(declared, value);
+  }
+
+  /** Returns what the codec makes of a value that {@link #isExact}. */
+  public byte[] writeExact(T value) throws IOException {
+    return sorting.writeValueAsBytes(value);
   }
 
   private byte[] encode(T value, ObjectReader receiver) {
@@ -159,8 +167,7 @@ public final class StoredJson<T> {
     Difference difference;
     try {
       json = sorting.writeValueAsBytes(value);
-      difference =
-          Exactness.IN_TRANSIT.holds(declared, value) ? null : compare(value, json, receiver);
+      difference = isExact(value) ? null : compare(value, json, receiver);
     } catch (IOException | RuntimeException e) {
       throw new IllegalArgumentException("JSON would change " + explain(e, nameOf(value)), e);
     }
@@ -218,7 +225,7 @@ public final class StoredJson<T> {
    */
   public byte[] writeReadable(T value) throws IOException {
     byte[] json = sorting.writeValueAsBytes(value);
-    if (!Exactness.IN_TRANSIT.holds(declared, value)) {
+    if (!isExact(value)) {
       try {
         T unused = read(json);
       } catch (UnrecognizedPropertyException e) {
