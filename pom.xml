@@ -778,6 +778,7 @@
       <id>benchmark</id>
       <modules>
         <module>raft-examples/benchmark/peers</module>
+        <module>raft-examples/benchmark/etcd</module>
         <module>raft-examples/benchmark</module>
       </modules>
     </profile>

@@ -35,8 +35,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
 @Command(
     name = BenchmarkMain.NAME,
     sortOptions = false,
-    description = "Measures Quorate beside other Raft libraries and ZooKeeper. It needs Linux.",
+    description = "Measures Quorate beside other Raft libraries. It needs Linux.",
     footer = {
+      "\"run features --help\" describes the benchmark of all features.",
       "The script builds first, unless the environment has NO_BUILD=1.",
       "The exit code is 1 if a request or a process failed, and 2 for wrong options."
     })

@@ -89,7 +89,7 @@ final class Options {
       names = "--other-build",
       paramLabel = "<class path>",
       description = "Classes of raft-core, raft-json, raft-structures and raft-transport-netty from"
-          + " another build. Each candidate of Quorate also runs with them.")
+          + " another build. The candidates Quorate and bytes also run with them.")
   private String otherBuild = "";
 
   @Option(
@@ -160,7 +160,7 @@ final class Options {
         .filter(candidate -> only.isEmpty() || only.contains(candidate.name()))
         .toList();
     Stream<Candidate> others = chosen.stream()
-        .filter(each -> !otherBuild.isEmpty() && each.measuresQuorate() && !each.isControl())
+        .filter(each -> !otherBuild.isEmpty() && each.name().matches("Quorate|bytes"))
         .map(each -> each.withBuild(otherBuild));
     return Stream.concat(chosen.stream(), others).toList();
   }

@@ -13,13 +13,12 @@ import java.util.stream.Stream;
 enum Part {
   USUAL_TLS("The usual deployment with mutual TLS", 1, 160),
   USUAL_ZONES("The usual deployment with a round trip of 2 ms", 1, 160),
+  OPEN("One group under open load", 1, 160),
   USUAL("The usual deployment", 1, 160),
-  OPEN("One group under open load", 1, 60),
   READS("Linearizable reads on the leader", 1, 60),
   GROUPS("100 groups", 1.5, 90),
   BUSY_GROUPS("100 busy groups, and the log cleaner", 1.5, 90),
   LONG_LINK("A round trip of 40 ms", 2, 60),
-  STRUCTURES("A lock and a map from a client", 1, 90),
   CATCH_UP("A large database, beside 200 commands a second", 0, 8),
   FAILOVER("Failover with a timeout of " + Scenario.ELECTION_MILLIS + " ms", 0.5, 4);
 
@@ -62,15 +61,18 @@ enum Part {
             List.of(Candidate.quorate("TLS", Scenario.ZONES_WITH_TLS)));
       case GROUPS -> besidePeers(Scenario.MANY_GROUPS);
       case USUAL ->
-        concat(besideAllPeers(Library.RATIS), List.of(Candidate.quorate("TLS", Scenario.TLS)));
+        concat(
+            besideAllPeers(Library.RATIS),
+            List.of(
+                Candidate.quorate("TLS", Scenario.TLS),
+                Candidate.quorate("lease", Scenario.LEASE_READS)));
       case OPEN -> besideAllPeers(Library.RATIS_NETTY);
       case READS ->
         concat(
-            besidePeers(Scenario.PLAIN, Library.JGROUPS_RAFT, Library.SOFA_JRAFT),
+            besidePeers(Scenario.LEDGER, Library.JGROUPS_RAFT, Library.SOFA_JRAFT),
             List.of(Candidate.quorate("lease", Scenario.LEASE_READS)));
       case BUSY_GROUPS -> besidePeers(Scenario.BUSY_GROUPS);
       case LONG_LINK -> besidePeers(Scenario.LONG_LINK);
-      case STRUCTURES -> besidePeers(Scenario.STRUCTURES, Library.ZOOKEEPER);
       case CATCH_UP ->
         concat(
             besidePeers(Scenario.DATABASE, Library.SOFA_JRAFT),
@@ -82,8 +84,9 @@ enum Part {
 
   private static List<Candidate> besideAllPeers(Library ratis) {
     return concat(
-        besidePeers(Scenario.PLAIN, Library.JGROUPS_RAFT, Library.SOFA_JRAFT, Library.AERON, ratis),
-        List.of(Candidate.quorate("typed", Scenario.TYPED)));
+        besidePeers(
+            Scenario.LEDGER, Library.JGROUPS_RAFT, Library.SOFA_JRAFT, Library.AERON, ratis),
+        List.of(Candidate.quorate("bytes", Scenario.BYTES)));
   }
 
   private static List<Candidate> besidePeers(Scenario scenario, Library... peers) {
@@ -147,10 +150,6 @@ enum Part {
             closed(Load.Kind.IN_FLIGHT, options.inFlight(1, 16, 256)),
             poisson(options.offered(1000, 5000, 20_000, 40_000, 60_000, 90_000, 130_000)));
       case LONG_LINK -> poisson(options.offered(20_000));
-      case STRUCTURES ->
-        concat(
-            List.of(new Load(Load.Kind.LOCK, 1, 0)),
-            closed(Load.Kind.PUT, options.inFlight(1, 16)));
       case CATCH_UP -> List.of(new Load(Load.Kind.CATCH_UP, options.mebibytes(), BYTES));
       case FAILOVER ->
         List.of(

@@ -32,13 +32,26 @@ class SmokeTest {
   @Test
   void measuresRequests() throws Exception {
     List<Path> buffers = sharedMemory();
-    assertThat(run("usual open reads structures"
-            + " --only Quorate,typed,jgroups-raft,SOFAJRaft,Aeron,Ratis,Ratis-Netty,ZooKeeper"))
-        .hasSize(31)
+    assertThat(run(
+            "open usual reads --only Quorate,bytes,jgroups-raft,SOFAJRaft,Aeron,Ratis,Ratis-Netty"))
+        .hasSize(27)
         .allMatch(sample -> sample.get(Metric.RATE) > 0)
         .anyMatch(sample -> sample.get(Metric.SYNC_RATE) > 0);
     assertThat(out.resolve("open.svg")).exists();
     assertThat(sharedMemory()).isSubsetOf(buffers);
+  }
+
+  @Test
+  void measuresEachFeature() throws Exception {
+    String briefly = "--inputs trial --warm-up 0 --slice 0.01 --rounds 1"
+        + " --jvm-option=-XX:TieredStopAtLevel=1";
+    Process process = start(List.of("./run", "features"), briefly);
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+    assertThat(process.waitFor()).as(output).isZero();
+    assertThat(samples()).allMatch(SmokeTest::hasMainFigure);
+    assertThat(samples().stream().map(Sample::part).distinct()).hasSize(6);
+    assertThat(data).isEmptyDirectory();
   }
 
   private static List<Path> sharedMemory() throws IOException {

@@ -28,10 +28,6 @@ public record Candidate(String name, Library library, Scenario scenario, String 
     return library == Library.QUORATE && scenario != Scenario.PLAIN_COPY;
   }
 
-  public boolean isControl() {
-    return name.equals(Sample.CONTROL);
-  }
-
   /** Returns this candidate with the classes of another build. */
   public Candidate withBuild(String classPath) {
     return new Candidate(name + " (other build)", library, scenario, classPath);

@@ -31,7 +31,6 @@ public final class Cluster {
   private final Path directory;
   private final List<Integer> ports = new ArrayList<>();
   private final List<ChildJvm<Host>> servers = new ArrayList<>();
-  private final List<ChildJvm<Host>> clients = new ArrayList<>();
   private final List<TcpProxy> links = new ArrayList<>();
   private @Nullable Pause pause;
 
@@ -74,10 +73,6 @@ public final class Cluster {
       }
     }
     servers.forEach(ChildJvm::awaitStart);
-    if (candidate.scenario() == Scenario.STRUCTURES) {
-      clients.add(launcher.start(candidate, settings(HostSettings.CLIENT)));
-      clients.forEach(ChildJvm::awaitStart);
-    }
   }
 
   private void reservePorts(int count) {
@@ -127,16 +122,12 @@ public final class Cluster {
     return candidate;
   }
 
-  private List<ChildJvm<Host>> processes() {
-    return Stream.concat(servers.stream(), clients.stream()).toList();
-  }
-
   List<Long> pids() {
-    return processes().stream().map(ChildJvm::pid).toList();
+    return servers.stream().map(ChildJvm::pid).toList();
   }
 
   public Usage usage() {
-    return processes().stream()
+    return servers.stream()
         .map(process -> process.call(host -> Usage.ofThisProcess()))
         .reduce(Usage.NOTHING, Usage::plus);
   }
@@ -178,7 +169,7 @@ public final class Cluster {
     long deadline = System.nanoTime() + READY_LIMIT.toNanos();
     while (System.nanoTime() - deadline < 0) {
       Map<Host.State, List<ChildJvm<Host>>> states =
-          processes().stream().collect(Collectors.groupingBy(process -> process.call(Host::state)));
+          servers.stream().collect(Collectors.groupingBy(process -> process.call(Host::state)));
       List<ChildJvm<Host>> generators = states.get(Host.State.TAKES_LOAD);
       if (generators != null && !states.containsKey(Host.State.NOT_READY)) {
         return new Generators(generators, servers());
@@ -212,7 +203,7 @@ public final class Cluster {
 
   /** Ends processes that may not answer any more. */
   public void kill() throws IOException {
-    processes().forEach(ChildJvm::kill);
+    servers.forEach(ChildJvm::kill);
     stop();
   }
 
@@ -221,7 +212,6 @@ public final class Cluster {
     if (pause != null) {
       pause.close();
     }
-    clients.forEach(ChildJvm::close);
     servers.forEach(ChildJvm::close);
     for (TcpProxy link : links) {
       link.close();

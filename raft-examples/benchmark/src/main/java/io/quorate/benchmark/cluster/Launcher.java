@@ -53,6 +53,8 @@ public final class Launcher implements AutoCloseable {
   ChildJvm<Host> start(Candidate candidate, HostSettings settings) throws IOException {
     String heap = candidate.scenario().hasDatabase() ? "256m" : "1g";
     List<String> options = new ArrayList<>(List.of(
+        // Thirty processes would otherwise touch more memory than the machine has.
+        "-XX:MaxNewSize=" + (candidate.scenario().hasDatabase() ? "150m" : "256m"),
         "-Xms" + heap,
         "-Xmx" + heap,
         "-XX:+UseG1GC",

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** The settings of a service for discovery, from which any process starts servers or clients. */
-interface Registry extends Serializable {
+public interface Registry extends Serializable {
   int SERVERS = 3;
   String LOOPBACK = "127.0.0.1";
 

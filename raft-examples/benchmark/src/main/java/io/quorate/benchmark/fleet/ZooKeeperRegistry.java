@@ -29,8 +29,8 @@ import org.apache.zookeeper.server.quorum.QuorumPeerMain;
  *
  * @param peerPorts two further ports for each server
  */
-record ZooKeeperRegistry(List<Integer> ports, List<Integer> peerPorts, Duration sessionTimeout)
-    implements Registry {
+public record ZooKeeperRegistry(
+    List<Integer> ports, List<Integer> peerPorts, Duration sessionTimeout) implements Registry {
   @Override
   public String classPath() {
     return System.getProperty("benchmark.peers", "raft-examples/benchmark/peers/target/lib/*")

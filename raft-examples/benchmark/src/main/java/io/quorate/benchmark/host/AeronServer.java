@@ -9,6 +9,7 @@ import io.aeron.RethrowingErrorHandler;
 import io.aeron.archive.Archive;
 import io.aeron.archive.ArchiveThreadingMode;
 import io.aeron.archive.client.AeronArchive;
+import io.aeron.cluster.ClusterControl;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.codecs.CloseReason;
@@ -52,12 +53,9 @@ final class AeronServer implements Target {
   private static final long REST_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
   private static final long FOLLOWER_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
-  /** A read goes through the log like the commands, which are longer. */
-  private static final byte[] QUERY = new byte[1];
-
   private final HostSettings settings;
   private final int number;
-  private final Service service = new Service();
+  private final PeerState state;
   private final AeronSession session;
   private volatile boolean isLeader;
   private volatile boolean isResting;
@@ -65,6 +63,7 @@ final class AeronServer implements Target {
   AeronServer(HostSettings settings, int number) {
     this.settings = settings;
     this.number = number;
+    state = PeerState.of(settings.scenario());
     AgentInvoker driver = MediaDriver.launch(new MediaDriver.Context()
             .threadingMode(ThreadingMode.INVOKER)
             .mtuLength(8 << 10)
@@ -80,7 +79,7 @@ final class AeronServer implements Target {
     Aeron ofConsensus = connect(driver);
     new Thread(() -> runAgents(ofConsensus, archive), "agents").start();
     ClusteredServiceContainer.launch(new ClusteredServiceContainer.Context()
-        .clusteredService(service)
+        .clusteredService(new Service())
         .clusterDir(directory("cluster"))
         .archiveContext(archiveClient())
         .logFragmentLimit(AeronSession.BATCH)
@@ -154,12 +153,20 @@ final class AeronServer implements Target {
     try {
       ConsensusModule.Context context = consensus(aeron, archive);
       AgentInvoker consensus = ConsensusModule.launch(context).conductorAgentInvoker();
+      long snapshotCount = 0;
       while (!consensus.isClosed()) {
         // The archive invokes the media driver.
         int work = archive.invoke() + consensus.invoke();
         if (ElectionState.get(context.electionStateCounter()) == ElectionState.CLOSED) {
           isLeader = Cluster.Role.get(context.clusterNodeRoleCounter()) == Cluster.Role.LEADER;
           work += session.poll(isLeader);
+          // A snapshot stops the whole cluster, and only an operator asks for one.
+          if (isLeader
+              && isResting
+              && state.count() - snapshotCount > PeerState.COMMANDS_OF_SNAPSHOT) {
+            snapshotCount = state.count();
+            ClusterControl.ToggleState.SNAPSHOT.toggle(context.controlToggleCounter());
+          }
         }
         if (work == 0) {
           idle();
@@ -223,23 +230,25 @@ final class AeronServer implements Target {
   }
 
   @Override
-  public CompletableFuture<?> send(byte[] command) {
-    return session.send(command);
+  public CompletableFuture<?> send(byte[] offered) {
+    return session.send(state.newCommand(offered)).thenApply(state::decode);
   }
 
+  /** Sends the query through the log, as a command. */
   @Override
   public CompletableFuture<?> read() {
-    return session.send(QUERY);
+    return session.send(state.newQuery()).thenApply(state::decode);
   }
 
   private final class Service implements ClusteredService {
-    private final Counter counter = new Counter();
     private final UnsafeBuffer reply = new UnsafeBuffer();
 
     @Override
     public void onSessionMessage(
         ClientSession client, long time, DirectBuffer buffer, int offset, int length, Header head) {
-      reply.wrap(length == QUERY.length ? counter.read() : counter.apply());
+      byte[] request = new byte[length];
+      buffer.getBytes(offset, request);
+      reply.wrap(state.apply(request, 0, length, isLeader));
       // On a follower, the offer succeeds and sends nothing.
       while (client.offer(reply, 0, reply.capacity()) < 0) {
         idle();
@@ -248,7 +257,10 @@ final class AeronServer implements Target {
 
     @Override
     public void onTakeSnapshot(ExclusivePublication snapshot) {
-      throw new UnsupportedOperationException("the benchmark asks for no snapshot");
+      UnsafeBuffer bytes = new UnsafeBuffer(state.snapshot());
+      while (snapshot.offer(bytes) < 0) {
+        idle();
+      }
     }
 
     @Override

@@ -23,7 +23,7 @@ final class AeronSession {
 
   private static final long KEEP_ALIVE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  private record Request(UnsafeBuffer command, CompletableFuture<Long> result) {}
+  private record Request(UnsafeBuffer command, CompletableFuture<byte[]> result) {}
 
   private final Aeron aeron;
   private final HostSettings settings;
@@ -45,7 +45,7 @@ final class AeronSession {
     return cluster != null;
   }
 
-  CompletableFuture<?> send(byte[] command) {
+  CompletableFuture<byte[]> send(byte[] command) {
     Request request = new Request(new UnsafeBuffer(command), new CompletableFuture<>());
     unsent.add(request);
     return request.result;
@@ -90,8 +90,11 @@ final class AeronSession {
   private AeronCluster.Context context(boolean isLeader) {
     AeronCluster.Context context = new AeronCluster.Context()
         .aeron(aeron)
-        .egressListener((session, time, reply, offset, length, header) ->
-            unanswered.remove().result.complete(reply.getLong(offset)));
+        .egressListener((session, time, reply, offset, length, header) -> {
+          byte[] result = new byte[length];
+          reply.getBytes(offset, result);
+          unanswered.remove().result.complete(result);
+        });
     if (isLeader) {
       return context
           .ingressChannel(CommonContext.IPC_CHANNEL)

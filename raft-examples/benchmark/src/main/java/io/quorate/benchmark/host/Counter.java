@@ -4,25 +4,56 @@ package io.quorate.benchmark.host;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The state machine of all libraries. It counts commands, and answers with eight bytes. */
-final class Counter {
+/** A state machine that counts commands, and answers with eight bytes. */
+final class Counter implements PeerState {
+  /** The commands are longer. */
+  private static final int QUERY_BYTES = 1;
+
   /** One thread writes it, and any thread may read it. */
   private final AtomicLong count = new AtomicLong();
 
-  byte[] apply() {
+  byte[] increment() {
     count.setRelease(count.getPlain() + 1);
-    return read();
+    return snapshot();
   }
 
-  byte[] read() {
-    return ByteBuffer.allocate(Long.BYTES).putLong(count()).array();
+  @Override
+  public byte[] newCommand(byte[] offered) {
+    return offered;
   }
 
-  long count() {
+  @Override
+  public byte[] newQuery() {
+    return new byte[QUERY_BYTES];
+  }
+
+  @Override
+  public byte[] apply(byte[] request, int offset, int length, boolean needsResult) {
+    return length == QUERY_BYTES ? snapshot() : increment();
+  }
+
+  @Override
+  public Object decode(byte[] result) {
+    return result;
+  }
+
+  @Override
+  public Object readLocally() {
+    return count();
+  }
+
+  @Override
+  public long count() {
     return count.getAcquire();
   }
 
-  void restore(long restored) {
-    count.set(restored);
+  @Override
+  public byte[] snapshot() {
+    return ByteBuffer.allocate(Long.BYTES).putLong(count()).array();
+  }
+
+  @Override
+  public void restore(byte[] snapshot) {
+    count.set(ByteBuffer.wrap(snapshot).getLong());
   }
 }

@@ -27,15 +27,15 @@ public final class Host implements AutoCloseable {
 
   public Host(HostSettings settings) throws Exception {
     this.settings = settings;
-    target =
-        settings.server() == HostSettings.CLIENT ? startClient(settings) : startServer(settings);
+    boolean isClient = settings.server() == HostSettings.CLIENT;
+    target = isClient ? new BackupClient(settings) : startServer(settings);
     background = new Background(target);
   }
 
   private static Target startServer(HostSettings settings) throws Exception {
     boolean hasDatabase = settings.scenario().hasDatabase();
     int server = settings.server();
-    if (settings.scenario() == Scenario.TYPED) {
+    if (settings.library() == Library.QUORATE && settings.scenario().hasLedger()) {
       return new TypedServer(settings, server);
     }
     return switch (settings.library()) {
@@ -48,17 +48,7 @@ public final class Host implements AutoCloseable {
             : new JRaftServer(settings, server, options -> {});
       case AERON -> new AeronServer(settings, server);
       case RATIS, RATIS_NETTY -> new RatisServer(settings, server);
-      case ZOOKEEPER -> new ZooKeeperServer(settings, server);
     };
-  }
-
-  private static Target startClient(HostSettings settings) throws Exception {
-    if (settings.scenario().hasDatabase()) {
-      return new BackupClient(settings);
-    }
-    return settings.library() == Library.ZOOKEEPER
-        ? new CuratorClient(settings)
-        : new StructuresClient(settings);
   }
 
   /** Gives the shutdown hook of a profiler some time. That of SOFAJRaft can wait for its peers. */
@@ -116,9 +106,8 @@ public final class Host implements AutoCloseable {
       return new WaitingCallers(target, load).measure(leadIn, duration);
     }
     LoadLoop loop = switch (load.kind()) {
-      case IN_FLIGHT, PUT -> LoadLoop.closed(target::send, load.amount(), load.commandBytes());
+      case IN_FLIGHT -> LoadLoop.closed(target::send, load.amount(), load.commandBytes());
       case READ -> LoadLoop.closed(command -> target.read(), load.amount(), 0);
-      case LOCK -> LoadLoop.closed(command -> lockAndUnlock(target), 1, 0);
       case POISSON -> LoadLoop.poisson(target::send, load.amount(), load.commandBytes());
       case PER_SECOND -> LoadLoop.open(target::send, load.amount(), load.commandBytes());
       default -> throw new IllegalArgumentException(load + " is an event");
@@ -126,15 +115,6 @@ public final class Host implements AutoCloseable {
     loop.run(leadIn);
     loop.measure(duration);
     return loop.finish();
-  }
-
-  private static CompletableFuture<?> lockAndUnlock(Target target) {
-    try {
-      target.lockAndUnlock();
-      return CompletableFuture.completedFuture(true);
-    } catch (Exception e) {
-      return CompletableFuture.failedFuture(e);
-    }
   }
 
   /** Runs a load that is an {@linkplain Load#isEvent event}, and returns its figures. */

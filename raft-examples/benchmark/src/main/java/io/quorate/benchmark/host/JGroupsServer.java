@@ -15,7 +15,7 @@ import org.jgroups.raft.StateMachine;
 
 /**
  * A server of jgroups-raft with the protocol stack that it ships, but over TCP. It syncs its log,
- * which it does not by default. It takes no snapshots, which would slow it down after each MB.
+ * which it does not by default. It would also take a snapshot after each MB, which slows it down.
  */
 final class JGroupsServer implements Target {
   @SuppressWarnings("InlineFormatString") // It would hide the constructor.
@@ -42,7 +42,7 @@ final class JGroupsServer implements Target {
         <MFC max_credits="2M" min_threshold="0.4"/>
         <FRAG4 frag_size="60K"/>
         <raft.ELECTION/>
-        <raft.RAFT members="%s" raft_id="%s" log_dir="%s" max_log_size="1000000000000"
+        <raft.RAFT members="%s" raft_id="%s" log_dir="%s" max_log_size="%d"
             log_use_fsync="true"/>
         <raft.REDIRECT/>
       </config>
@@ -55,13 +55,13 @@ final class JGroupsServer implements Target {
   private static final String FAST_DETECTION = "<FD_ALL3 timeout=\"" + Scenario.ELECTION_MILLIS
       + "\" interval=\"" + Scenario.ELECTION_MILLIS / 10 + "\"/>";
 
-  /** A read reaches the same method of the state machine as the commands, which are longer. */
-  private static final byte[] QUERY = new byte[1];
+  private static final long TRANSFER_BYTES = 70;
 
-  private final State state = new State();
+  private final PeerState state;
   private final RaftHandle handle;
 
   JGroupsServer(HostSettings settings, int number) throws Exception {
+    state = PeerState.of(settings.scenario());
     String hosts = String.join(
         ",",
         HostSettings.forAllServers(
@@ -76,11 +76,14 @@ final class JGroupsServer implements Target {
         settings.scenario() == Scenario.FAILOVER ? FAST_DETECTION : USUAL_DETECTION,
         String.join(",", HostSettings.forAllServers(HostSettings::name)),
         HostSettings.name(number),
-        Files.createDirectories(settings.directory(number)));
+        Files.createDirectories(settings.directory(number)),
+        settings.scenario().hasLedger()
+            ? PeerState.COMMANDS_OF_SNAPSHOT * TRANSFER_BYTES
+            : 1_000_000_000_000L);
     JChannel channel = new JChannel(
             new ByteArrayInputStream(stack.getBytes(StandardCharsets.UTF_8)))
         .name(HostSettings.name(number));
-    handle = new RaftHandle(channel, state);
+    handle = new RaftHandle(channel, new Machine(state));
 
     channel.connect(HostSettings.CLUSTER);
   }
@@ -96,10 +99,11 @@ final class JGroupsServer implements Target {
   }
 
   @Override
-  public CompletableFuture<?> send(byte[] command) {
+  public CompletableFuture<?> send(byte[] offered) {
+    byte[] command = state.newCommand(offered);
     try {
 
-      return handle.setAsync(command, 0, command.length);
+      return handle.setAsync(command, 0, command.length).thenApply(state::decode);
     } catch (Exception e) {
       return CompletableFuture.failedFuture(e);
     }
@@ -107,8 +111,9 @@ final class JGroupsServer implements Target {
 
   @Override
   public CompletableFuture<?> read() {
+    byte[] query = state.newQuery();
     try {
-      return handle.getAsync(QUERY, 0, QUERY.length);
+      return handle.getAsync(query, 0, query.length).thenApply(state::decode);
     } catch (Exception e) {
       return CompletableFuture.failedFuture(e);
     }
@@ -116,25 +121,27 @@ final class JGroupsServer implements Target {
 
   @Override
   public long applied() {
-    return state.counter.count();
+    return state.count();
   }
 
-  private static final class State implements StateMachine {
-    private final Counter counter = new Counter();
-
+  private record Machine(PeerState state) implements StateMachine {
     @Override
     public byte[] apply(byte[] data, int offset, int length, boolean serializeResponse) {
-      return length == QUERY.length ? counter.read() : counter.apply();
+      return state.apply(data, offset, length, serializeResponse);
     }
 
     @Override
     public void readContentFrom(DataInput in) throws IOException {
-      counter.restore(in.readLong());
+      byte[] snapshot = new byte[in.readInt()];
+      in.readFully(snapshot);
+      state.restore(snapshot);
     }
 
     @Override
     public void writeContentTo(DataOutput out) throws IOException {
-      out.writeLong(counter.count());
+      byte[] snapshot = state.snapshot();
+      out.writeInt(snapshot.length);
+      out.write(snapshot);
     }
   }
 }

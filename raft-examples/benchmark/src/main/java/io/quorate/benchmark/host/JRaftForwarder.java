@@ -30,11 +30,11 @@ final class JRaftForwarder {
     client.init(new CliOptions());
   }
 
-  CompletableFuture<?> send(byte[] command) {
-    CompletableFuture<ByteString> result = new CompletableFuture<>();
+  CompletableFuture<byte[]> send(byte[] command) {
+    CompletableFuture<byte[]> result = new CompletableFuture<>();
     InvokeCallback callback = (answer, failure) -> {
       if (answer instanceof GetFileResponse response && !response.getData().isEmpty()) {
-        result.complete(response.getData());
+        result.complete(response.getData().toByteArray());
       } else {
         result.completeExceptionally(new IllegalStateException("no result", failure));
       }

@@ -12,10 +12,13 @@ import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.StateMachineAdapter;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.Task;
+import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.rpc.RaftRpcServerFactory;
 import com.alipay.sofa.jraft.rpc.RpcServer;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcServer;
+import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
+import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -26,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A server of SOFAJRaft with its defaults: Bolt, a log in RocksDB that is synced, and pipelined
- * replication. It takes no snapshots and keeps no statistics of RocksDB, both to its advantage.
+ * replication. It keeps no statistics of RocksDB, to its advantage.
  */
 final class JRaftServer implements Target {
   private static final String GROUP = HostSettings.CLUSTER;
@@ -35,7 +38,12 @@ final class JRaftServer implements Target {
   /** The default of Quorate, instead of two seconds. */
   private static final int READ_TIMEOUT_MILLIS = 10_000;
 
-  private final State state = new State();
+  /** As in the library's example of a counter. */
+  private static final int SNAPSHOT_SECONDS = 30;
+
+  private static final String SNAPSHOT_FILE = "data";
+
+  private final PeerState state;
   private final Scenario scenario;
   private final Node node;
 
@@ -44,6 +52,7 @@ final class JRaftServer implements Target {
 
   JRaftServer(HostSettings settings, int number, Consumer<NodeOptions> changes) throws IOException {
     scenario = settings.scenario();
+    state = PeerState.of(scenario);
 
     // The server that RaftGroupService would create differs only in listening on all interfaces.
     RpcServer rpc = new BoltRpcServer(
@@ -51,7 +60,11 @@ final class JRaftServer implements Target {
     RaftRpcServerFactory.addRaftRequestProcessors(rpc);
     rpc.registerProcessor(new JRaftForwarder.Processor(this));
     NodeOptions options = options(settings, settings.directory(number).resolve(GROUP));
-    options.setFsm(state);
+    options.setFsm(new Machine());
+    if (scenario.hasLedger()) {
+      options.setSnapshotUri(settings.directory(number).resolve("snapshots").toString());
+      options.setSnapshotIntervalSecs(SNAPSHOT_SECONDS);
+    }
     changes.accept(options);
     PeerId self = PeerId.parsePeer(settings.advertisedAddress(number));
     node = new RaftGroupService(GROUP, self, options, rpc, true).start(false);
@@ -101,19 +114,21 @@ final class JRaftServer implements Target {
   }
 
   @Override
-  public CompletableFuture<?> send(byte[] command) {
-    return forwarder == null ? propose(command) : forwarder.send(command);
+  public CompletableFuture<?> send(byte[] offered) {
+    byte[] command = state.newCommand(offered);
+    return (forwarder == null ? propose(command) : forwarder.send(command))
+        .thenApply(state::decode);
   }
 
   /** Uses ReadIndex, which by default confirms the leadership with a majority (ReadOnlySafe). */
   @Override
   public CompletableFuture<?> read() {
-    CompletableFuture<Long> result = new CompletableFuture<>();
+    CompletableFuture<Object> result = new CompletableFuture<>();
     node.readIndex(new byte[0], new ReadIndexClosure(READ_TIMEOUT_MILLIS) {
       @Override
       public void run(Status status, long index, byte[] context) {
         if (status.isOk()) {
-          result.complete(applied());
+          result.complete(state.readLocally());
         } else {
           result.completeExceptionally(new IllegalStateException(status.toString()));
         }
@@ -124,7 +139,7 @@ final class JRaftServer implements Target {
 
   @Override
   public long applied() {
-    return state.counter.count();
+    return state.count();
   }
 
   Node node() {
@@ -147,16 +162,40 @@ final class JRaftServer implements Target {
     }
   }
 
-  private static final class State extends StateMachineAdapter {
-    private final Counter counter = new Counter();
-
+  private final class Machine extends StateMachineAdapter {
     @Override
     public void onApply(Iterator entries) {
       for (; entries.hasNext(); entries.next()) {
-        byte[] result = counter.apply();
+        ByteBuffer data = entries.getData();
+        byte[] result = state.apply(
+            data.array(),
+            data.arrayOffset() + data.position(),
+            data.remaining(),
+            entries.done() != null);
         if (entries.done() instanceof Proposal proposal) {
           proposal.result.complete(result);
         }
+      }
+    }
+
+    @Override
+    public void onSnapshotSave(SnapshotWriter writer, Closure done) {
+      try {
+        Files.write(Path.of(writer.getPath(), SNAPSHOT_FILE), state.snapshot());
+        writer.addFile(SNAPSHOT_FILE);
+        done.run(Status.OK());
+      } catch (IOException e) {
+        done.run(new Status(RaftError.EIO, "%s", e));
+      }
+    }
+
+    @Override
+    public boolean onSnapshotLoad(SnapshotReader reader) {
+      try {
+        state.restore(Files.readAllBytes(Path.of(reader.getPath(), SNAPSHOT_FILE)));
+        return true;
+      } catch (IOException e) {
+        return false;
       }
     }
   }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.benchmark.host;
 
-/** A library or service that the benchmark can run. */
+/** A library that the benchmark can run. */
 public enum Library {
   QUORATE("Quorate"),
   JGROUPS_RAFT("jgroups-raft"),
@@ -9,8 +9,7 @@ public enum Library {
   AERON("Aeron"),
   RATIS("Ratis"),
   /** Its transport is cheaper than gRPC, but serves few clients at once, and no follower's read. */
-  RATIS_NETTY("Ratis-Netty"),
-  ZOOKEEPER("ZooKeeper");
+  RATIS_NETTY("Ratis-Netty");
 
   private final String title;
 

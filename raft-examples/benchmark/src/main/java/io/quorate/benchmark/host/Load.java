@@ -16,10 +16,6 @@ public record Load(Kind kind, int amount, int commandBytes) implements Serializa
     IN_FLIGHT,
     PER_SECOND,
     POISSON,
-    /** The same as {@link #IN_FLIGHT}, for the writes to a map. */
-    PUT,
-    /** One thread takes a lock and releases it. */
-    LOCK,
     /** Commands in flight in one of many groups, until the log cleaner has done a round. */
     CLEANER,
     /** The transfer of a snapshot. The amount is the round trip in milliseconds. */
@@ -72,8 +68,6 @@ public record Load(Kind kind, int amount, int commandBytes) implements Serializa
     return switch (kind) {
       case IN_FLIGHT -> commandBytes + " B x " + amount;
       case PER_SECOND, POISSON -> commandBytes + " B at " + amount + "/s";
-      case PUT -> "put x " + amount;
-      case LOCK -> "lock and unlock";
       case CLEANER -> "one group x " + amount;
       case TRANSFER -> "snapshot at " + amount + " ms";
       case CATCH_UP -> "catch-up of " + amount + " MiB";

@@ -5,12 +5,10 @@ import io.quorate.Codec;
 import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
 import io.quorate.RaftServer;
-import io.quorate.ReadConsistency;
 import io.quorate.SnapshotPolicy;
 import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
-import io.quorate.structures.Structures;
 import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.Tls;
 import java.io.IOException;
@@ -50,27 +48,11 @@ final class QuorateServer implements Target {
   }
 
   private RaftNode<Bytes, Bytes> startNode(HostSettings settings) throws IOException {
-
-    if (scenario == Scenario.STRUCTURES) {
-      return withoutTypes(
-          Structures.builder().clients().start(node -> place(node, settings)).node());
-    }
-    var node = RaftNode.builder(state, Codec.bytes());
-    if (scenario == Scenario.LEASE_READS) {
-      node.config(RaftConfig.builder().leaseReads(true).build());
-    }
-    return place(node, settings).start();
-  }
-
-  private <C, R> RaftNode.Builder<C, R> place(RaftNode.Builder<C, R> node, HostSettings settings) {
-    return node.transport(transport(settings, number))
+    return RaftNode.builder(state, Codec.bytes())
+        .transport(transport(settings, number))
         .dataDirectory(settings.directory(number))
-        .seeds(seeds(settings));
-  }
-
-  @SuppressWarnings("unchecked") // Only the structures propose on this node.
-  private static RaftNode<Bytes, Bytes> withoutTypes(RaftNode<?, ?> node) {
-    return (RaftNode<Bytes, Bytes>) node;
+        .seeds(seeds(settings))
+        .start();
   }
 
   private List<RaftNode<Bytes, Bytes>> startGroups(HostSettings settings) throws IOException {
@@ -92,9 +74,8 @@ final class QuorateServer implements Target {
   }
 
   static NettyTransport transport(HostSettings settings, int number) {
-    var transport = NettyTransport.builder(HostSettings.CLUSTER, id(number))
-        .trustedNetwork()
-        .listen(settings.address(number));
+    var transport =
+        NettyTransport.builder(HostSettings.CLUSTER, id(number)).listen(settings.address(number));
     if (settings.scenario().hasTls()) {
       transport.tls(Tls.mutual(Path.of(settings.directory())));
     }
@@ -139,7 +120,7 @@ final class QuorateServer implements Target {
     if (scenario == Scenario.FAILOVER) {
       return leads(firstGroup());
     }
-    return scenario != Scenario.STRUCTURES && !leaders.isEmpty();
+    return !leaders.isEmpty();
   }
 
   RaftNode<Bytes, Bytes> firstGroup() {
@@ -162,9 +143,7 @@ final class QuorateServer implements Target {
 
   @Override
   public CompletableFuture<?> read() {
-    return scenario == Scenario.LEASE_READS
-        ? firstGroup().read(state::count, ReadConsistency.LEASE)
-        : firstGroup().read(state::count);
+    return firstGroup().read(state::count);
   }
 
   @Override

@@ -4,8 +4,6 @@ package io.quorate.benchmark.host;
 import io.quorate.Entry;
 import io.quorate.StateMachine;
 import io.quorate.model.Bytes;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -32,7 +30,7 @@ final class QuorateState implements StateMachine<Bytes, Bytes> {
 
   @Override
   public Bytes apply(Entry<Bytes> entry) {
-    return Bytes.wrap(counter.apply());
+    return Bytes.wrap(counter.increment());
   }
 
   long count() {
@@ -41,9 +39,9 @@ final class QuorateState implements StateMachine<Bytes, Bytes> {
 
   @Override
   public Capture snapshot() {
-    long count = counter.count();
+    byte[] count = counter.snapshot();
     return out -> {
-      new DataOutputStream(out).writeLong(count);
+      out.write(count);
       for (int i = 0; i < mebibytes; i++) {
         out.write(MEBIBYTE);
       }
@@ -52,7 +50,7 @@ final class QuorateState implements StateMachine<Bytes, Bytes> {
 
   @Override
   public void restore(InputStream in) throws IOException {
-    counter.restore(new DataInputStream(in).readLong());
+    counter.restore(in.readNBytes(Long.BYTES));
     in.transferTo(OutputStream.nullOutputStream());
   }
 }

@@ -2,6 +2,8 @@
 package io.quorate.benchmark.host;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -36,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 final class RatisServer implements Target {
   private static final RaftGroupId GROUP = RaftGroupId.valueOf(new UUID(0, 1));
 
-  private final State state = new State();
+  private final PeerState state;
   private final ClientId self = ClientId.randomId();
   private final AtomicLong calls = new AtomicLong();
   private final RaftServer.Division division;
@@ -45,6 +47,7 @@ final class RatisServer implements Target {
   private @Nullable RaftClient forwarder;
 
   RatisServer(HostSettings settings, int number) throws IOException {
+    state = PeerState.of(settings.scenario());
     List<RaftPeer> peers = IntStream.range(0, Scenario.SERVERS)
         .mapToObj(server -> RaftPeer.newBuilder()
             .setId(HostSettings.name(server))
@@ -54,7 +57,7 @@ final class RatisServer implements Target {
     RaftServer server = RaftServer.newBuilder()
         .setServerId(peers.get(number).getId())
         .setGroup(RaftGroup.valueOf(GROUP, peers))
-        .setStateMachine(state)
+        .setStateMachine(new Machine(settings.directory(number).resolve("snapshot")))
         .setOption(RaftStorage.StartupOption.RECOVER)
         .setProperties(properties(settings, number))
         .build();
@@ -123,15 +126,16 @@ final class RatisServer implements Target {
   }
 
   @Override
-  public CompletableFuture<?> send(byte[] command) {
+  public CompletableFuture<?> send(byte[] offered) {
+    Message command = message(state.newCommand(offered));
     return forwarder == null || takesLoad()
-        ? submit(message(command), RaftClientRequest.writeRequestType())
-        : forwarder.async().send(message(command)).thenApply(RatisServer::result);
+        ? submit(command, RaftClientRequest.writeRequestType())
+        : forwarder.async().send(command).thenApply(this::result);
   }
 
   @Override
   public CompletableFuture<?> read() {
-    return submit(Message.EMPTY, RaftClientRequest.readRequestType());
+    return submit(message(state.newQuery()), RaftClientRequest.readRequestType());
   }
 
   /** Calls the division, because the server would hand each request to a pool and wait for it. */
@@ -147,17 +151,17 @@ final class RatisServer implements Target {
     try {
       return ((RaftClientAsynchronousProtocol) division)
           .submitClientRequestAsync(request)
-          .thenApply(RatisServer::result);
+          .thenApply(this::result);
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
     }
   }
 
-  private static Message result(RaftClientReply reply) {
+  private Object result(RaftClientReply reply) {
     if (!reply.isSuccess()) {
       throw new IllegalStateException(reply.getException());
     }
-    return reply.getMessage();
+    return state.decode(reply.getMessage().getContent().toByteArray());
   }
 
   private static Message message(byte[] bytes) {
@@ -166,30 +170,40 @@ final class RatisServer implements Target {
 
   @Override
   public long applied() {
-    return state.counter.count();
+    return state.count();
   }
 
-  private static final class State extends BaseStateMachine {
-    private final Counter counter = new Counter();
+  private final class Machine extends BaseStateMachine {
+    private final Path snapshot;
+
+    Machine(Path snapshot) {
+      this.snapshot = snapshot;
+    }
 
     @Override
     public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
       LogEntryProto entry = transaction.getLogEntry();
-      byte[] result = counter.apply();
+      Message result = answer(
+          entry.getStateMachineLogEntry().getLogData().toByteArray(),
+          transaction.getClientRequest() != null);
       updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
-      return CompletableFuture.completedFuture(message(result));
+      return CompletableFuture.completedFuture(result);
     }
 
     @Override
     public CompletableFuture<Message> query(Message query) {
-      return CompletableFuture.completedFuture(message(counter.read()));
+      return CompletableFuture.completedFuture(
+          answer(query.getContent().toByteArray(), /* needsResult= */ true));
     }
 
-    /**
-     * Only lets Ratis purge its log. No server restarts with so long a log, so it writes nothing.
-     */
+    private Message answer(byte[] request, boolean needsResult) {
+      return message(state.apply(request, 0, request.length, needsResult));
+    }
+
+    /** Lets Ratis purge its log. No server restarts with so long a log, so none reads the file. */
     @Override
-    public long takeSnapshot() {
+    public long takeSnapshot() throws IOException {
+      Files.write(snapshot, state.snapshot());
       return getLastAppliedTermIndex().getIndex();
     }
   }

@@ -6,13 +6,13 @@ package io.quorate.benchmark.host;
  * part names it.
  */
 public enum Scenario {
-  /** One group with the default settings. */
-  PLAIN(1, 0),
+  /** One group with the default settings, whose state machine is a ledger with JSON. */
+  LEDGER(1, 0),
   TLS(1, 0),
-  /** The state machine is a ledger with typed commands. */
-  TYPED(1, 0),
-  /** The leader reads with a lease. */
+  /** The ledger is read with a lease. */
   LEASE_READS(1, 0),
+  /** The state machine only counts commands, as it does in the following scenarios. */
+  BYTES(1, 0),
   /** The servers are as far apart as the zones of a region. */
   ZONES(1, 2),
   ZONES_WITH_TLS(1, 2),
@@ -26,9 +26,7 @@ public enum Scenario {
   /** The state is a large database, and the heap is small. */
   DATABASE(1, 0),
   /** The same cluster, beside which the benchmark copies the database itself. */
-  PLAIN_COPY(1, 0),
-  /** A client in a fourth process uses a lock and a map. */
-  STRUCTURES(1, 0);
+  PLAIN_COPY(1, 0);
 
   public static final int SERVERS = 3;
 
@@ -41,6 +39,10 @@ public enum Scenario {
   Scenario(int groups, int roundTripMillis) {
     this.groups = groups;
     this.roundTripMillis = roundTripMillis;
+  }
+
+  boolean hasLedger() {
+    return this == LEDGER || this == TLS || this == LEASE_READS;
   }
 
   public boolean hasDatabase() {

@@ -13,7 +13,7 @@ interface Target {
     return true;
   }
 
-  /** Returns whether this is the leader, or the client of a scenario that has one. */
+  /** Returns whether this is the leader. */
   boolean takesLoad();
 
   /** Prepares a round of the log cleaner, or a load on all servers. */
@@ -25,7 +25,7 @@ interface Target {
   /** Starts a request. The future of a command completes when the command has been applied. */
   CompletableFuture<?> send(byte[] command);
 
-  /** Starts a linearizable read of the counter. */
+  /** Starts a linearizable read. */
   default CompletableFuture<?> read() {
     throw new UnsupportedOperationException("this target has no reads");
   }
@@ -33,11 +33,6 @@ interface Target {
   /** Returns the number of commands in the server's state. */
   default long applied() {
     throw new UnsupportedOperationException("this target has no counter");
-  }
-
-  /** Takes a lock and releases it, and blocks meanwhile. */
-  default void lockAndUnlock() throws Exception {
-    throw new UnsupportedOperationException("this target has no lock");
   }
 
   /** Returns how often the server has synced its log, or 0 if it does not count that. */

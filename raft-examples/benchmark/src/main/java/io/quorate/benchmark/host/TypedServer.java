@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.benchmark.host;
 
+import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
+import io.quorate.ReadConsistency;
 import io.quorate.json.Caller;
 import io.quorate.json.CommandContext;
 import io.quorate.json.TypedCommand;
@@ -47,16 +49,20 @@ final class TypedServer implements Target {
   private final int number;
   private final RaftNode<?, ?> node;
   private final Caller<Ledger> ledger;
+  private final ReadConsistency consistency;
 
   TypedServer(HostSettings settings, int number) throws IOException {
     var machine = TypedService.of(Ledger::new, Command.class, Query.class).newStateMachine();
+    boolean hasLease = settings.scenario() == Scenario.LEASE_READS;
     var started = machine
         .nodeBuilder()
+        .config(RaftConfig.builder().leaseReads(hasLease).build())
         .transport(QuorateServer.transport(settings, number))
         .seeds(QuorateServer.seeds(settings))
         .dataDirectory(settings.directory(number))
         .start();
     this.number = number;
+    this.consistency = hasLease ? ReadConsistency.LEASE : ReadConsistency.LINEARIZABLE;
     this.node = started;
     this.ledger = machine.caller(started);
   }
@@ -84,10 +90,10 @@ final class TypedServer implements Target {
 
   @Override
   public CompletableFuture<?> read() {
-    return ledger.query(new Balance(anyAccount()));
+    return ledger.query(new Balance(anyAccount()), consistency);
   }
 
-  private static String anyAccount() {
+  static String anyAccount() {
     return "account-" + ThreadLocalRandom.current().nextInt(ACCOUNTS);
   }
 

@@ -15,11 +15,11 @@ public final class Report {
   public static final String LEGEND = """
       - A figure is the median of the kept rounds. Parentheses hold the lowest and the highest value.
       - A ratio is the median of the ratios within each round, so it can differ from the ratio of two figures.
-      - "256 B x 16" is a load of 16 commands in flight, each of 256 bytes.
+      - "256 B x 16" is a load of 16 commands in flight, each of 256 bytes unless it is a ledger's transfer.
       - "256 B at 1000/s" is an open loop. Its latencies count from the time at which a command was due.
       - "3 x 16 threads" is a load of 16 threads on each server, which wait for their results.
       - "control" is a second cluster equal to the first candidate. Its ratio to that one shows the noise.
-      - "TLS", "typed" and "lease" are Quorate with mutual TLS, with a ledger of typed commands instead of the bytes, and with lease reads.
+      - "TLS", "lease" and "bytes" are Quorate with mutual TLS, with lease reads, and with commands that are only counted.
       - "CPU us" is the CPU time of servers and load generators for each request, in microseconds.
       - "syncs/s" counts the syncs of the three logs of Quorate together. "disk alone" shows what the disk does without a library.
       - "HIT THE LIMIT": the JIT compiler was still busy when the warm-up ended, so the candidate may look too slow. Raise --warm-up or --rewarm.
@@ -58,10 +58,11 @@ public final class Report {
 
   /** Returns a column for each candidate, and a row for each figure of each load. */
   public String toMarkdown() {
-    return sideBySide() + "\n" + conditions();
+    return table() + "\n" + conditions();
   }
 
-  private Table sideBySide() {
+  /** Returns that table without the conditions of the machine. */
+  public String table() {
     List<String> all = samples.stream().map(Sample::candidate).distinct().toList();
     String first = all.get(0);
     List<String> others = all.subList(1, all.size());
@@ -81,7 +82,7 @@ public final class Report {
         }
       }
     }
-    return table;
+    return table.toString();
   }
 
   private static String median(Comparison comparison, String candidate, Metric metric) {
