@@ -33,6 +33,7 @@ final class JsonLedger implements PeerState {
   private static final ObjectReader REQUEST_READER = MAPPER.readerFor(Request.class);
   private static final ObjectWriter RESULT_WRITER = MAPPER.writerFor(TypedServer.Balances.class);
   private static final ObjectReader RESULT_READER = MAPPER.readerFor(TypedServer.Balances.class);
+  private static final ObjectReader NUMBER_READER = MAPPER.readerFor(Long.class);
   private static final byte[] NO_RESULT = {};
 
   private final Map<String, Long> balances = new ConcurrentHashMap<>();
@@ -83,8 +84,8 @@ final class JsonLedger implements PeerState {
 
   @Override
   public Object decode(byte[] result) {
-    return unchecked(() ->
-        result[0] == '{' ? RESULT_READER.readValue(result) : MAPPER.readValue(result, Long.class));
+    ObjectReader reader = result[0] == '{' ? RESULT_READER : NUMBER_READER;
+    return unchecked(() -> reader.readValue(result));
   }
 
   @Override

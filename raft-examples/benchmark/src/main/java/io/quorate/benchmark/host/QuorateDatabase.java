@@ -40,6 +40,7 @@ final class QuorateDatabase implements Target, DatabaseServer {
             .electionTimers(number == 0)
             .build())
         .clients(Codec.bytes())
+        .openAdministration(true)
         .start();
   }
 
