@@ -95,6 +95,13 @@
       <version>1.0-1</version>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <!-- The same holds for the annotations of the client of etcd. -->
+      <groupId>com.google.errorprone</groupId>
+      <artifactId>error_prone_annotations</artifactId>
+      <version>${errorprone.version}</version>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 
   <build>
