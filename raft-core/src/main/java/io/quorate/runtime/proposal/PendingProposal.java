@@ -397,7 +397,7 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
   @Override
   protected RaftException timeout() {
     if (isBehindOverload) {
-      return new OverloadedException("the leader has no room for earlier commands of this server");
+      return new OverloadedException("the leader is too busy for this server's earlier commands");
     }
     if (!mayBeApplied()) {
       return notTaken.get();

@@ -146,7 +146,7 @@ public final class DiskMonitor {
     if (now != full) {
       announce(now);
       if (!full) {
-        LOG.info("the disk has room again");
+        LOG.info("the disk has free space again");
       } else if (lacksDescriptors) {
         LOG.warn("the process has no free file descriptors: this server stores no further commands"
             + " until it can open the next file of its log");

@@ -9,7 +9,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The threads and the clock of a server. Production uses real threads and the real clock, tests use
- * one thread and virtual time. The runtime itself starts no thread and reads no clock.
+ * one thread and virtual time. The runtime itself reads no clock, and starts a thread only for a
+ * {@link LargeStack}.
  */
 public interface Workers {
   /** Time after which a worker should give its thread to another one that waits. */
