@@ -12,6 +12,7 @@ import io.quorate.StateDirectory;
 import io.quorate.StatePosition;
 import io.quorate.TimedStateMachine;
 import io.quorate.backup.Backup;
+import io.quorate.concurrent.Waits;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.runtime.hook.Rules;
@@ -214,7 +215,7 @@ public abstract class SqliteStateMachine<C, R> extends StateMachineHooks
     RaftNode<?, ?> started = node;
     if (started != null && !WorkerThread.isCurrent() && !RunningQuery.isCurrent()) {
       try {
-        started.read(() -> true).join();
+        Waits.join(started.read(() -> true));
       } catch (CompletionException e) {
         throw e.getCause() instanceof RaftException cause ? cause : e;
       }
