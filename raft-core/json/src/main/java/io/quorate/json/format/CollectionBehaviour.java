@@ -145,14 +145,15 @@ public record CollectionBehaviour(
   }
 
   /**
-   * Returns what counts of a collection that is sent: its comparator, and whether it has an order.
+   * Returns what counts of a collection that is sent: its comparator, and the kind of its order.
    * Its receiver gets a copy, so the rest does not matter.
    */
   static CollectionBehaviour inTransit(Object value) {
     Object inner = CollectionUnwrapper.innermost(value);
+    Order ordered = isHeap(inner) ? Order.HEAP : Order.SEQUENCE;
     return new CollectionBehaviour(
         classOf(value),
-        isHashTable(inner) ? Order.ANY : Order.SEQUENCE,
+        isHashTable(inner) ? Order.ANY : ordered,
         hasComparator(inner) ? comparatorOf(inner) : null,
         0,
         inner instanceof Tracked);
