@@ -29,15 +29,19 @@ jobs:
           # The guards build the last release from the history.
           fetch-depth: ${{ (matrix.pass == 'guards' || matrix.pass == 'thorough') && '0' || '1' }}
       - uses: actions/setup-java@v5
-        if: matrix.pass == 'samples' || matrix.pass == 'campaigns' || matrix.pass == 'thorough'
+        if: matrix.pass == 'samples'
         with:
           distribution: temurin
-          java-version: 25
+          java-version: 17
       # The JDK that is installed last becomes the default.
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
+      - uses: actions/setup-node@v6
+        if: matrix.pass == 'site'
+        with:
+          node-version: 26
       - uses: mamba-org/setup-micromamba@v3
         if: matrix.pass == 'site'
       # Each pass downloads other dependencies, so each has a cache of its own.

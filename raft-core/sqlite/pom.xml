@@ -38,13 +38,13 @@
     <dependency>
       <groupId>org.jdbi</groupId>
       <artifactId>jdbi3-core</artifactId>
-      <version>3.49.5</version>
+      <version>3.56.0</version>
       <scope>test</scope>
     </dependency>
-    <dependency>
+    <dependency> <!-- The last line that runs on JDK 17. -->
       <groupId>org.jooq</groupId>
       <artifactId>jooq</artifactId>
-      <version>3.19.24</version>
+      <version>3.19.40</version>
       <scope>test</scope>
     </dependency>
     <!-- The compiler warns without the annotations that JDBI and jOOQ use. -->
@@ -57,7 +57,7 @@
     <dependency>
       <groupId>jakarta.xml.bind</groupId>
       <artifactId>jakarta.xml.bind-api</artifactId>
-      <version>4.0.2</version>
+      <version>4.0.6</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

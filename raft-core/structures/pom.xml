@@ -37,7 +37,7 @@
     <dependency>
       <groupId>io.projectreactor</groupId>
       <artifactId>reactor-core</artifactId>
-      <version>3.7.19</version>
+      <version>3.9.1</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -26,7 +26,7 @@
 
   <dependencyManagement>
     <dependencies>
-      <dependency> <!-- It comes first, because the tests of this build need JUnit 5. -->
+      <dependency> <!-- It comes first, because the tests of this build need our JUnit. -->
         <groupId>org.junit</groupId>
         <artifactId>junit-bom</artifactId>
         <version>${junit.version}</version>
@@ -105,7 +105,7 @@
               <goal>copy-resources</goal>
             </goals>
             <configuration>
-              <overwrite>true</overwrite>
+              <changeDetection>always</changeDetection>
               <outputDirectory>${project.build.directory}/release2-classes</outputDirectory>
               <resources>
                 <resource>

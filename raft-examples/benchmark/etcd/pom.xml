@@ -22,7 +22,7 @@
     <dependency>
       <groupId>io.etcd</groupId>
       <artifactId>jetcd-core</artifactId>
-      <version>0.8.5</version>
+      <version>0.8.7</version>
     </dependency>
   </dependencies>
 
@@ -31,7 +31,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.9.0</version>
+        <version>3.11.0</version>
         <executions>
           <execution>
             <id>lib</id>
@@ -45,6 +45,7 @@
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
               <!-- A jar of an earlier version must not stay on the class path. -->
               <stripVersion>true</stripVersion>
+              <prependGroupId>true</prependGroupId> <!-- Jackson 2 and 3 share the names of their jars. -->
               <overWriteReleases>true</overWriteReleases>
             </configuration>
           </execution>

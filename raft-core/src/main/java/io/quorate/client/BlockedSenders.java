@@ -71,7 +71,7 @@ final class BlockedSenders<C extends ClientSession.Call> {
       chain.remove(call);
     }
     onTimePassed();
-    return blocked;
+    return List.copyOf(blocked);
   }
 
   void remove(C call) {

@@ -49,8 +49,8 @@
  * <h2>The additions</h2>
  *
  * <p>You can skip each of these. Its classes share a prefix, here and in the subpackages. It hooks
- * in at {@link RaftCore}, and mainly at the places in its row. For all but {@code Wait}, {@code
- * ArchitectureTest} lists every class that may name it.
+ * in at {@link RaftCore}, and mainly at the places in its row. For all but {@code Wait},
+ * {@code ArchitectureTest} lists every class that may name it.
  *
  * <pre>
  *   prefix           purpose                               hooks

@@ -66,6 +66,7 @@ public final class MemoryDisk {
     user = storage;
   }
 
+  @SuppressWarnings("ReferenceEquality")
   synchronized void release(LogStorage storage) {
     if (user == storage) {
       user = null;

@@ -82,6 +82,7 @@ public final class MemorySnapshotDisk {
     }
   }
 
+  @SuppressWarnings("ReferenceEquality")
   synchronized boolean isUsedBy(SnapshotStore store) {
     return user == store;
   }

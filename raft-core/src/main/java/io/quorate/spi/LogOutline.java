@@ -223,6 +223,7 @@ public final class LogOutline {
         controlEntries);
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private static <T> List<T> with(List<T> list, List<T> shared, T element) {
     List<T> own = list == shared ? new ArrayList<>(list) : list;
     own.add(element);

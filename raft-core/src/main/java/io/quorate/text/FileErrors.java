@@ -48,6 +48,7 @@ public final class FileErrors {
    *
    * @param path file or directory that was in use, for exceptions that name none
    */
+  @SuppressWarnings("ReferenceEquality")
   public static IOException explain(Path path, IOException error) {
     IOException explained =
         error instanceof FileSystemException failed ? withReason(failed) : withPath(path, error);

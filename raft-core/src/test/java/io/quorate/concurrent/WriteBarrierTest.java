@@ -17,6 +17,7 @@ class WriteBarrierTest {
 
   @Test
   @DisplayName("a wait ends exactly when its earlier writes have ended, in any order and way")
+  @SuppressWarnings("UndefinedEquals") // Futures are compared by identity.
   void waitsForEarlierWritesOnly() {
     Random random = new Random(1);
     List<CompletableFuture<Void>> open = new ArrayList<>();

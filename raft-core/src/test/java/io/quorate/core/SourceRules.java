@@ -152,7 +152,7 @@ final class SourceRules {
         }
       }
     }
-    return violations;
+    return List.copyOf(violations);
   }
 
   /**

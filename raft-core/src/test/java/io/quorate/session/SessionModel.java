@@ -60,7 +60,7 @@ final class SessionModel {
     clients.add(new Client(id, limits));
     while (openOnes(limits.ofServer()).size() > limits.sessions()) {
       Client leastRecentlyUsed = openOnes(limits.ofServer()).stream()
-          .min(Comparator.comparing(client -> client.lastUsed))
+          .min(Comparator.comparingLong(client -> client.lastUsed))
           .orElseThrow();
       leastRecentlyUsed.open = false;
     }

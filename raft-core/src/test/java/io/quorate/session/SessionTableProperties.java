@@ -30,7 +30,7 @@ import net.jqwik.api.Tuple;
 @Tag("slow")
 class SessionTableProperties {
   /** A description of a log entry. */
-  private sealed interface Step {}
+  sealed interface Step {}
 
   private record Open(SessionLimits limits) implements Step {}
 

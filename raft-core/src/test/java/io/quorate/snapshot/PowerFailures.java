@@ -66,6 +66,7 @@ final class PowerFailures extends NoSync {
     return remains.values();
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private void capture(String when) throws IOException {
     for (Map.Entry<String, Content> one : names.entrySet()) {
       one.getValue().actual = Files.readAllBytes(directory.resolve(one.getKey()));

@@ -56,7 +56,7 @@ record ServiceFormat(String text, List<String> problems, List<String> transients
       format.transients.forEach(path -> all.add(path + ": a restore empties this transient field."
           + " Rebuild it in withSetup. For a cache that may start empty, pass an empty setup."));
     }
-    return all;
+    return List.copyOf(all);
   }
 
   static IllegalArgumentException refusal(Collection<String> problems) {

@@ -247,7 +247,7 @@ final class Depot {
       case 12 -> urgent.put(id, order);
       case 13 -> history.add(orders.remove(id));
       case 14 -> history.removeIf(each -> each.id == id);
-      case 15 -> history.sort(Comparator.comparing(Order::id));
+      case 15 -> history.sort(Comparator.comparingInt(Order::id));
       case 16 -> urgent.values().removeIf(each -> each.items.size() > 1);
       default ->
         orders.replace(id, new Order(id, Stream.of(name, "z").toList(), Map.of("q", 1, "b", 1)));

@@ -126,6 +126,7 @@ final class GuardedConnection implements AutoCloseable {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public final @Nullable Object invoke(Object self, Method method, Object @Nullable [] given)
         throws SQLException {
       Object[] arguments = given == null ? new Object[0] : given;

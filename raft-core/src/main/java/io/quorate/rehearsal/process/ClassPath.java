@@ -114,6 +114,6 @@ final class ClassPath {
     }
     classes.addAll(libraries);
     classes.add(jar);
-    return classes;
+    return Collections.unmodifiableSet(classes);
   }
 }

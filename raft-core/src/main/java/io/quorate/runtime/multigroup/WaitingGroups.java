@@ -11,6 +11,7 @@ import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.multigroup.GroupDataMessage.State;
 import io.quorate.runtime.worker.Workers;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -173,7 +174,7 @@ public final class WaitingGroups {
         questions.computeIfAbsent(seed, any -> new ArrayList<>()).add(group);
       }
     }
-    return questions;
+    return Collections.unmodifiableMap(questions);
   }
 
   /**

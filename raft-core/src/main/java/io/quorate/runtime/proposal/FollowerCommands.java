@@ -18,6 +18,7 @@ import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.request.FollowerRejections;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -148,7 +149,7 @@ public final class FollowerCommands {
     for (int position = 0; position < message.commands().size(); position++) {
       commands.add(new Command(message, position));
     }
-    return commands;
+    return Collections.unmodifiableList(commands);
   }
 
   /** Notes a term in which this process leads. */

@@ -54,6 +54,7 @@ final class Deadlines {
   }
 
   /** Removes the request with the earliest deadline. */
+  @SuppressWarnings("ReferenceEquality")
   void removeFirst() {
     if (first() == others.peek()) {
       others.poll();

@@ -109,6 +109,7 @@ class LostHandleTest {
   }
 
   @Test
+  @SuppressWarnings("DistinctVarargsChecker") // Each call returns another future.
   void aPolledFutureLeavesTheHeapAndEveryStageStillRuns() throws Exception {
     LockHandle handle = take("a");
     poll(handle);

@@ -119,6 +119,7 @@ final class ClusterCheck<C, R, S extends StateMachine<C, R>> {
     }
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private S create() throws Exception {
     ServerSettings.OnDisk<S> onDisk = release.onDisk();
     if (onDisk == null) {
@@ -192,6 +193,6 @@ final class ClusterCheck<C, R, S extends StateMachine<C, R>> {
     if (commands.isEmpty()) {
       check.note("the log has no commands to replay");
     }
-    return commands;
+    return List.copyOf(commands);
   }
 }

@@ -75,10 +75,10 @@ final class Project {
   Project importBom(String coordinates) {
     pom = replace(
         pom,
-        "<build>",
+        "</project>",
         "<dependencyManagement><dependencies>"
             + dependency(coordinates, "<type>pom</type><scope>import</scope>")
-            + "</dependencies></dependencyManagement><build>");
+            + "</dependencies></dependencyManagement></project>");
     return this;
   }
 
@@ -111,7 +111,7 @@ final class Project {
         "-Dmaven.test.skip",
         "-DincludeScope=runtime",
         "package",
-        "org.apache.maven.plugins:maven-dependency-plugin:3.9.0:copy-dependencies");
+        "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies");
     assertThat(jars())
         .contains("raft-transport-netty-" + build.version + ".jar")
         .allMatch(name -> name.endsWith(".jar"), "a jar");

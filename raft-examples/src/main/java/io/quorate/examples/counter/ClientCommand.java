@@ -6,6 +6,7 @@ import io.quorate.examples.TlsOptions;
 import io.quorate.examples.Typed;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.RaftClient;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -75,7 +76,7 @@ final class ClientCommand {
   void add(@Parameters(arity = "0..*") @Nullable List<Long> numbers) {
     List<Long> all = numbers != null
         ? numbers
-        : new Scanner(System.in, "UTF-8")
+        : new Scanner(System.in, StandardCharsets.UTF_8)
             .useDelimiter("[\\s\\p{Z}\\u200B\\uFEFF]+") // Editors add invisible characters.
             .tokens()
             .filter(word -> !word.isEmpty())

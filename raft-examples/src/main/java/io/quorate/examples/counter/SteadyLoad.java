@@ -45,6 +45,7 @@ final class SteadyLoad implements AutoCloseable {
   }
 
   /** Prints a line above the progress. */
+  @SuppressWarnings("AnnotateFormatMethod") // The examples do not depend on Error Prone.
   void say(String format, Object... values) {
     System.out.println(CLEAR_LINE + String.format(Locale.ROOT, format, values));
   }

@@ -54,6 +54,7 @@ final class ExecutorsFirst
   }
 
   @Override
+  @SuppressWarnings("ReferenceEquality")
   public void onApplicationEvent(ContextClosedEvent event) {
     if (event.getApplicationContext() == context) {
       isDue.set(true);

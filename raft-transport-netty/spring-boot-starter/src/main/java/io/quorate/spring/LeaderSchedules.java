@@ -62,6 +62,7 @@ final class LeaderSchedules
   }
 
   @Override
+  @SuppressWarnings("ReferenceEquality")
   public void onApplicationEvent(ContextClosedEvent event) {
     isClosing |= event.getApplicationContext() == context;
   }

@@ -28,6 +28,7 @@ class ModulePathTest {
   private static final String JACKSON =
       "jackson-(annotations|core|databind|datatype-[a-z0-9]*|module-parameter-names)";
 
+  @SuppressWarnings("InlineFormatString")
   private static final String MODULE = """
       open module app {
         requires io.quorate.spring;
@@ -43,6 +44,7 @@ class ModulePathTest {
       }
       """;
 
+  @SuppressWarnings("InlineFormatString")
   private static final String APPLICATION = """
       package app;
 

@@ -306,7 +306,7 @@ public final class NettyTransport implements Transport {
     }
     List<Finding> findings = new ArrayList<>(clusters.others().findings());
     findings.addAll(current.findings());
-    return findings;
+    return List.copyOf(findings);
   }
 
   @Override

@@ -312,7 +312,7 @@ final class ImageComparison {
       int partner = -1;
       for (int next = 0; partner < 0 && next < candidates.size(); next++) {
         found = ofPart(live, 0, key, copy.elements()[candidates.get(next)]);
-        partner = found == null ? candidates.remove(next) : -1;
+        partner = found == null ? candidates.remove(/* index */ next) : -1;
       }
       if (partner >= 0 && width(live) == 2) {
         found = ofPart(live, 1, live.elements()[i + 1], copy.elements()[partner + 1]);

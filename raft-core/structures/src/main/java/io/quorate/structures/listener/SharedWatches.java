@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SharedWatches {
   private static final class Shared {
+    @SuppressWarnings("UndefinedEquals") // Futures are compared by identity.
     final Set<CompletableFuture<Optional<Result>>> users = new LinkedHashSet<>(2);
 
     /** Set before the first user can leave. */

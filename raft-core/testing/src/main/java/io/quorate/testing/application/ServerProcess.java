@@ -63,6 +63,7 @@ public final class ServerProcess<A> implements StartObserver {
         this::onTransportCall);
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private @Nullable Object onTransportCall(Object proxy, Method method, Object[] arguments)
       throws Throwable {
     if (method.getName().equals("equals")) {

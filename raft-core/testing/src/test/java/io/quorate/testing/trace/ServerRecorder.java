@@ -232,6 +232,7 @@ final class ServerRecorder {
    * Records that the write for which this message waited is on the disk, with all earlier writes.
    * Returns all messages that waited for them.
    */
+  @SuppressWarnings("ReferenceEquality")
   List<Message> finishWritesBefore(Message message) {
     for (Write write : unfinishedWrites) {
       if (write.promises.stream().anyMatch(promise -> promise == message)

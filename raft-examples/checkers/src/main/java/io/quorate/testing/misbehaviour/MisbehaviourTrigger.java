@@ -71,6 +71,7 @@ final class MisbehaviourTrigger {
   }
 
   /** Returns whether this is what the application has thrown, or contains it. */
+  @SuppressWarnings("ReferenceEquality")
   boolean hasThrown(@Nullable Throwable failure) {
     return failure != null && (failure == thrown || failure.getCause() == thrown);
   }

@@ -47,7 +47,7 @@ final class ModelCheckerFindsTest {
    * @param bounds bounds of the search
    * @param property title of the violated property
    */
-  private record Bug(
+  record Bug(
       String name, String file, String correct, String wrong, String bounds, String property) {
     @Override
     public String toString() {

@@ -77,7 +77,7 @@ enum Layer {
    * faults.
    */
   SIMULATION(Duration.ofMinutes(3)) {
-    /** Number of seeds in a short run, which finds most mutants. */
+    // Number of seeds in a short run, which finds most mutants.
     private static final int SHORT_RUN = 100;
 
     @Override

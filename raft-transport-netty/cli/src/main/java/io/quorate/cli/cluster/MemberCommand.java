@@ -40,7 +40,7 @@ public final class MemberCommand {
   private MemberCommand() {}
 
   /** A change of one member. */
-  private abstract static class ChangeOfServer extends MemberChange {
+  abstract static class ChangeOfServer extends MemberChange {
     @Parameters(index = "0", paramLabel = "SERVER", description = "Id of the server.")
     NodeId server;
   }

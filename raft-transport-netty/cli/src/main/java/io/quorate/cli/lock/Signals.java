@@ -42,6 +42,7 @@ final class Signals implements AutoCloseable {
   private final Map<Object, Object> previousHandlers = new ConcurrentHashMap<>();
   private final Method handle;
 
+  @SuppressWarnings("ReferenceEquality")
   Signals(List<String> names) throws ReflectiveOperationException {
     Class<?> type = Class.forName("sun.misc.Signal");
     Class<?> handlerType = Class.forName("sun.misc.SignalHandler");

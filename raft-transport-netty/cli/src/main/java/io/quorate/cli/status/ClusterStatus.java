@@ -64,8 +64,8 @@ public record ClusterStatus(
     return answers.stream()
         .map(ServerReport::status)
         .max(Comparator.<RaftStatus, Boolean>comparing(status -> status.role() == RaftRole.LEADER)
-            .thenComparing(RaftStatus::term)
-            .thenComparing(RaftStatus::configurationIndex))
+            .thenComparingLong(RaftStatus::term)
+            .thenComparingLong(RaftStatus::configurationIndex))
         .orElseThrow();
   }
 

@@ -19,7 +19,7 @@ public enum FrameType {
   /** Tells the sender of a large message that its bytes arrive. The header is that of a ping. */
   ARRIVING(20),
 
-  /** {@link MergedMessages}, from {@link Versions#MERGED_MESSAGES} on. The header is empty. */
+  /** {@link MergedMessages}. The header is empty. */
   MESSAGES(21),
 
   /** Ends a connection whose messages go on in a newer one. The header is that of a ping. */
@@ -28,7 +28,7 @@ public enum FrameType {
   REQUEST(32),
   RESPONSE(33),
 
-  /** A {@link Batch} of requests, from {@link Versions#BATCHES} on. */
+  /** A {@link Batch} of requests. */
   REQUESTS(34),
 
   /** A {@link Batch} of responses to requests that have come in batches. */

@@ -27,6 +27,7 @@ public final class MessageFrames {
   }
 
   /** Returns whether a message shares the limits of entries, and not those of heartbeats. */
+  @SuppressWarnings("ReferenceEquality")
   public static boolean isBulky(Message message, FrameEncoder.Payload payload) {
     return message instanceof ExtensionMessage
         ? payload.size() > MAX_SMALL_EXTENSION_BYTES

@@ -6,7 +6,6 @@ import io.quorate.model.NodeId;
 import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.settings.AddressChecks;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -154,7 +153,7 @@ public final class PeerAddresses {
     if (fromApplication != null) {
       addresses.add(fromApplication);
     }
-    return new ArrayList<>(addresses);
+    return List.copyOf(addresses);
   }
 
   /** Returns the first address of each peer. */

@@ -261,7 +261,7 @@ public final class BackupDownload {
         .filter(status -> status.leader() != null)
         .sorted(Comparator.comparing(RaftStatus::diskFull)
             .thenComparing(status -> status.role() == RaftRole.LEADER)
-            .thenComparing(Comparator.comparing(RaftStatus::lastApplied).reversed()))
+            .thenComparing(Comparator.comparingLong(RaftStatus::lastApplied).reversed()))
         .map(RaftStatus::self)
         .toList();
   }
@@ -271,7 +271,7 @@ public final class BackupDownload {
     return usable(servers)
         .filter(status -> status.lastApplied() > 0)
         .filter(status -> !status.configuration().member(status.self()).isWitness())
-        .sorted(Comparator.comparing(RaftStatus::lastApplied)
+        .sorted(Comparator.comparingLong(RaftStatus::lastApplied)
             .reversed()
             .thenComparing(RaftStatus::diskFull))
         .map(RaftStatus::self)

@@ -18,6 +18,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.StringWriter;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -217,7 +218,7 @@ class TlsFormsTest {
   @ParameterizedTest
   @ValueSource(strings = {"ISO-8859-1", "UTF-16", "UTF-16LE"})
   @DisplayName("a file of passwords in another encoding than UTF-8 is named as the cause")
-  void passwordsInAnotherEncoding(String charset) throws Exception {
+  void passwordsInAnotherEncoding(Charset charset) throws Exception {
     Path file = Files.write(directory.resolve("password"), "secret-ä".getBytes(charset));
     assertFails(files.with(files.passwords().plusFile(file)), file + " is not text in UTF-8");
   }

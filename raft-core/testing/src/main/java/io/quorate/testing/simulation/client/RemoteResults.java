@@ -28,7 +28,7 @@ public final class RemoteResults<R> {
    */
   public Codec<R> codec(LongSupplier applied) {
     return new Codec<>() {
-      /** Index of the result that was decoded last, and the last command at that time. */
+      // Index of the result that was decoded last, and the last command at that time.
       private long repeated;
 
       private long repeatedAfter = -1;

@@ -32,7 +32,7 @@ final class GroupScripts {
 
   /** Deletes a group that is at work, and creates another one a moment later. */
   private void replace(long time) {
-    int old = present.remove(draft.random().nextInt(present.size()));
+    int old = present.remove(/* index */ draft.random().nextInt(present.size()));
     draft.repeat(draft.times(0.7, 8), () -> propose(time - draft.shortDelay(), old));
     maybeCrash(time);
     draft.at(time, new Action.DeleteGroup(old));

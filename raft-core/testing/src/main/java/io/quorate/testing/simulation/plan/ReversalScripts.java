@@ -68,6 +68,7 @@ final class ReversalScripts {
    * Only the leader applies a command, which the others then count as failed. It returns and is
    * elected again, while no other server can take the snapshot that would repair its state.
    */
+  @SuppressWarnings("DistinctVarargsChecker") // Each call draws another time.
   private static void electWrongState(PlanDraft draft) {
     long timeout = draft.timeout();
     long time = Math.max(5 * timeout, Math.min(draft.anyTime(), draft.anyTime()));

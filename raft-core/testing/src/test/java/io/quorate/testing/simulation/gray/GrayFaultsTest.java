@@ -135,6 +135,7 @@ class GrayFaultsTest {
   @Tag("slow")
   @DisplayName(
       "with thin links everywhere, the servers stay ready and the leadership comes to rest")
+  @SuppressWarnings("DistinctVarargsChecker") // Each probe counts twice.
   void thinLinks() {
     // In the first run, the replaced leader learns the new term before it hears its successor.
     play(plan(1, Kind.THIN_LINK, 25_000, Target.ALL));

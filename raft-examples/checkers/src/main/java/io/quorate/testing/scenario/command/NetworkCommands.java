@@ -133,7 +133,7 @@ final class NetworkCommands {
           groups.stream().map(group -> group.stream().map(context::id).toList()).toList();
       for (List<NodeId> here : nodes) {
         for (List<NodeId> there : nodes) {
-          if (here != there) {
+          if (!here.equals(there)) {
             cut(context, here, there);
           }
         }

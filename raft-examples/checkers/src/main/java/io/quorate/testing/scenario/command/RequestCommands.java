@@ -84,7 +84,7 @@ final class RequestCommands {
     for (int i = 1; i <= count; i++) {
       texts.add(text + "-" + i);
     }
-    return texts;
+    return List.copyOf(texts);
   }
 
   private static ScenarioCommand openSession(Words words) throws SyntaxException {
