@@ -108,7 +108,7 @@ class ClassFileTest {
   @DisplayName("a class of a later JDK gets the judgement of today's")
   void laterJdk() throws IOException {
     assertThatThrownBy(() -> byAsm(withVersion(fileOf(Fixed.class.getName()), JAVA_99)))
-        .hasMessageContaining("Unsupported class file major version");
+        .hasMessageContaining("Unsupported class file version");
 
     assertThat(ValueClasses.isValue(ofLaterJdk(Fixed.class))).isTrue();
     assertThat(ValueClasses.isValue(ofLaterJdk(Changing.class))).isFalse();
