@@ -3,6 +3,7 @@ package io.quorate.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.quorate.runtime.hook.StateMachineHooks;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -41,6 +42,22 @@ class UnreadResultTest {
     }
   }
 
+  /** Jackson calls an accessor that has an annotation. */
+  record Rounded(long sum) {
+    @JsonProperty("total")
+    @Override
+    public long sum() {
+      return sum / 10 * 10;
+    }
+  }
+
+  record AddRounded(long amount) implements Command<Rounded> {
+    @Override
+    public Rounded apply(Tally tally, CommandContext context) {
+      return new Rounded(tally.sum += amount);
+    }
+  }
+
   record Sum() implements Question<Long> {
     @Override
     public Long answer(Tally tally) {
@@ -60,6 +77,14 @@ class UnreadResultTest {
   void skipsOnlyTheNextResult() {
     assertThat(unread(new Add(2))).isEqualTo(Replies.LOST.toUtf8());
     assertThat(replica.apply(new Add(3))).isEqualTo("{\"sum\":5,\"notes\":[\"added\"]}");
+  }
+
+  @Test
+  void everyServerRunsTheAccessorsOfAResult() {
+    assertThat(unread(new AddRounded(15)))
+        .startsWith("failed: JSON would change")
+        .isEqualTo(replica.outcomeOf(new AddRounded(15)));
+    assertThat(unread(new AddRounded(20))).isEqualTo("{\"total\":20}");
   }
 
   @Test

@@ -20,6 +20,7 @@ import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
 import com.fasterxml.jackson.databind.deser.ValueInstantiator;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
+import com.fasterxml.jackson.databind.introspect.AnnotatedMethod;
 import com.fasterxml.jackson.databind.introspect.AnnotatedWithParams;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import io.quorate.json.format.mapper.DefaultValueFields;
@@ -66,6 +67,7 @@ public final class Binding {
   private final @Nullable Object blank;
 
   private final boolean isFieldwise;
+  private final boolean callsAccessors;
 
   /** The names of the fields whose values have formats of their own. */
   private final Set<String> formatted = new HashSet<>();
@@ -92,6 +94,8 @@ public final class Binding {
           .filter(property -> annotationsOf(property).anyMatch(OF_VALUE::contains))
           .forEach(property -> formatted.add(property.getInternalName()));
     }
+    callsAccessors = writing.findProperties().stream()
+        .anyMatch(property -> property.getAccessor() instanceof AnnotatedMethod);
     long written = parts.stream().filter(part -> !part.isBackReference()).count();
     isFieldwise = (creator != null || maker.canCreateUsingDefault())
         && !maker.canCreateUsingDelegate()
@@ -169,6 +173,14 @@ public final class Binding {
   /** Returns whether the JSON has each stored field, and nothing else. */
   public boolean isFieldwise() {
     return isFieldwise;
+  }
+
+  /**
+   * Returns whether Jackson reads a field through a method, as it does for an annotated accessor of
+   * a record. Such a method may return another value than the field has, or change that field.
+   */
+  boolean callsAccessors() {
+    return callsAccessors;
   }
 
   /** Returns whether a restore passes fields to a constructor, which may change or reject them. */
