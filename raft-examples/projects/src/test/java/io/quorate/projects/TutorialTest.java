@@ -59,6 +59,7 @@ class TutorialTest {
           .as("the output in %s%n%s", work, Files.readString(work.resolve("errors")))
           .contains("The commands have version 2.")
           .isEqualTo(anyLeader(expected.toString()));
+      assertThat(work.resolve("errors")).content().doesNotContain("restricted method");
     }
   }
 
