@@ -52,6 +52,7 @@ final class PlanTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
+      quoteCharacter = '"',
       value = {
         "rubbish                                          | does not begin with a time",
         "1.000ms                                          | does not begin with a time",
@@ -90,20 +91,22 @@ final class PlanTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "voters, voters=three, 'three'",
-    "voters, v=3, settings lacks voters",
-    "voters, voters=3 colour=blue, settings has no [colour]",
-    "seed, seed=1 seed=2, 'seed=2' is not a name=value",
-    "voters, voters=0, voters is 0",
-    "voters, voters=1000000, voters is 1000000",
-    "chaosMillis, chaosMillis=9000000000000000, chaosMillis is 9000000000000000",
-    "electionMillis, electionMillis=0, electionTimeout",
-    "heartbeatMillis, heartbeatMillis=0, heartbeatInterval",
-    "drift, drift=-1, maxClockDrift",
-    "features, features=magic, is not a valid value",
-    "features, features=witness, a setting of its own",
-  })
+  @CsvSource(
+      quoteCharacter = '"',
+      value = {
+        "voters, voters=three, 'three'",
+        "voters, v=3, settings lacks voters",
+        "voters, voters=3 colour=blue, settings has no [colour]",
+        "seed, seed=1 seed=2, 'seed=2' is not a name=value",
+        "voters, voters=0, voters is 0",
+        "voters, voters=1000000, voters is 1000000",
+        "chaosMillis, chaosMillis=9000000000000000, chaosMillis is 9000000000000000",
+        "electionMillis, electionMillis=0, electionTimeout",
+        "heartbeatMillis, heartbeatMillis=0, heartbeatInterval",
+        "drift, drift=-1, maxClockDrift",
+        "features, features=magic, is not a valid value",
+        "features, features=witness, a setting of its own",
+      })
   @DisplayName("invalid settings are refused with the number of their line")
   void refusedSettings(String name, String instead, String why) {
     assertThatThrownBy(() -> parse("", SETTINGS.replaceFirst("\\b" + name + "=\\S+", instead)))
