@@ -112,7 +112,10 @@ final class EtcdCluster {
         .findFirst()
         .orElseThrow();
     processes.run(ctl("member", "remove", member.substring(0, member.indexOf(','))));
-    processes.run(ctl("member", "add", "n" + follower, "--peer-urls=" + peerUrls.get(follower)));
+    // Right after a removal, etcd 3.4 can answer that it does not find a member.
+    List<String> add =
+        ctl("member", "add", "n" + follower, "--peer-urls=" + peerUrls.get(follower));
+    var unused = Processes.retry(() -> processes.run(add));
     Directories.delete(directory.resolve("n" + follower));
   }
 
