@@ -120,9 +120,6 @@ public class Exactness {
   }
 
   private boolean ofObject(Layout layout, Object value, int depth) {
-    if (layout.binding().callsAccessors()) {
-      return false;
-    }
     for (Layout.Part part : layout.fields) {
       if (part.isBackReference() || !holds(part.type(), part.of(value), depth)) {
         return false;

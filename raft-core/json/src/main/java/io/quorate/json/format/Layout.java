@@ -185,6 +185,7 @@ public final class Layout {
             && declared.names(type)
             && !hasIdentity
             && binding().isFieldwise()
+            && !binding().callsAccessors()
             && !binding().hasOwnFormats();
       } catch (IllegalArgumentException e) {
         known = false;
