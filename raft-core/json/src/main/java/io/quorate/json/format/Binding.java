@@ -23,10 +23,12 @@ import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMethod;
 import com.fasterxml.jackson.databind.introspect.AnnotatedWithParams;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
+import io.quorate.json.format.bytecode.ClassFile;
 import io.quorate.json.format.mapper.DefaultValueFields;
 import io.quorate.json.format.mapper.StoredFields;
 import io.quorate.json.format.mapper.TransientContentCheck;
 import java.lang.annotation.Annotation;
+import java.lang.reflect.Constructor;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -66,6 +68,7 @@ public final class Binding {
   /** An object with the values of the initializers, if no creator takes part. */
   private final @Nullable Object blank;
 
+  private final boolean hasCreator;
   private final boolean isFieldwise;
   private final boolean callsAccessors;
 
@@ -86,6 +89,7 @@ public final class Binding {
         : List.of();
     creator = maker.canCreateFromObjectWith() ? maker.getWithArgsCreator() : null;
     arguments = parameters.stream().mapToInt(each -> indexOf(each, names)).toArray();
+    hasCreator = creator != null && !onlyAssigns(creator);
     boolean hasMarks = parts.stream().anyMatch(part -> part.since() != null);
     blank = creator == null && hasMarks ? reading.instantiateBean(true) : null;
 
@@ -108,6 +112,18 @@ public final class Binding {
                 .count()
             == written
         && reading.findProperties().stream().noneMatch(BeanPropertyDefinition::hasSetter);
+  }
+
+  /** Returns whether a creator is a record's canonical constructor, and has no code of its own. */
+  private boolean onlyAssigns(AnnotatedWithParams creator) {
+    Class<?> type = creator.getDeclaringClass();
+    return type.isRecord()
+        && creator.getMember() instanceof Constructor<?>
+        && arguments.length == type.getRecordComponents().length
+        && IntStream.range(0, arguments.length)
+            .allMatch(i -> arguments[i] == i
+                && creator.getRawParameterType(i) == parts.get(i).field().getType())
+        && ClassFile.onlyAssigns(type);
   }
 
   /** Returns the name of a field in the JSON, or an empty text if Jackson does not just read it. */
@@ -183,9 +199,9 @@ public final class Binding {
     return callsAccessors;
   }
 
-  /** Returns whether a restore passes fields to a constructor, which may change or reject them. */
+  /** Returns whether a restore passes fields to a constructor that may change or reject them. */
   public boolean hasCreator() {
-    return creator != null;
+    return hasCreator;
   }
 
   /** Returns whether a restore passes this part to the creator. */

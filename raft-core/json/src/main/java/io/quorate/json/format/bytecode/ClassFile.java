@@ -5,9 +5,14 @@ import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.RecordComponent;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * A reader of the fields and methods that the code of a class uses (JVMS, chapters 4 and 6).
@@ -32,11 +37,17 @@ public final class ClassFile {
 
   private static final int MAGIC = 0xCAFEBABE;
 
+  private static final int ILOAD = 21;
+  private static final int ILOAD_0 = 26;
+  private static final int ALOAD_0 = 42;
+  private static final int ALOAD_3 = 45;
   private static final int IINC = 132;
   private static final int TABLESWITCH = 170;
   private static final int LOOKUPSWITCH = 171;
+  private static final int RETURN = 177;
   private static final int GETSTATIC = 178;
   private static final int PUTFIELD = 181;
+  private static final int INVOKESPECIAL = 183;
   private static final int INVOKEINTERFACE = 185;
   private static final int WIDE = 196;
 
@@ -53,6 +64,9 @@ public final class ClassFile {
   /** The position behind the tag of each constant. */
   private final int[] constants;
 
+  /** The code of each method, by its name and descriptor. */
+  private final Map<String, ByteBuffer> methods = new LinkedHashMap<>();
+
   private ClassFile(byte[] bytes) throws IOException {
     in = ByteBuffer.wrap(bytes);
     if (in.getInt() != MAGIC) {
@@ -67,6 +81,10 @@ public final class ClassFile {
       skip(lengthOfConstant(tag));
       index += tag == 5 || tag == 6 ? 2 : 1; // A long or a double takes two indexes.
     }
+    skip(6); // the modifiers, the class and its superclass
+    skip(2 * in.getChar()); // the interfaces
+    readMembers(); // Fields have the layout of methods, and no code.
+    readMembers();
   }
 
   /**
@@ -75,11 +93,27 @@ public final class ClassFile {
    * @throws IOException if the class has no file, or if the file cannot be read
    */
   public static List<Use> usesOf(Class<?> type) throws IOException {
+    return usesIn(fileOf(type));
+  }
+
+  /**
+   * Returns true only if the canonical constructor of a record just assigns each parameter to its
+   * field, as the one does that the compiler writes.
+   */
+  public static boolean onlyAssigns(Class<?> record) {
+    try {
+      return new ClassFile(fileOf(record)).onlyAssigns(record.getRecordComponents());
+    } catch (IOException | RuntimeException unreadable) {
+      return false;
+    }
+  }
+
+  private static byte[] fileOf(Class<?> type) throws IOException {
     try (InputStream file = type.getResourceAsStream("/" + nameOf(type) + ".class")) {
       if (file == null) {
         throw new IOException(type.getName() + " has no class file");
       }
-      return usesIn(file.readAllBytes());
+      return file.readAllBytes();
     }
   }
 
@@ -107,16 +141,7 @@ public final class ClassFile {
     };
   }
 
-  private List<Use> readUses() throws IOException {
-    skip(6); // the modifiers, the class and its superclass
-    skip(2 * in.getChar()); // the interfaces
-    List<Use> uses = new ArrayList<>();
-    readMembers(uses); // Fields have the layout of methods, and no code.
-    readMembers(uses);
-    return uses;
-  }
-
-  private void readMembers(List<Use> uses) throws IOException {
+  private void readMembers() throws IOException {
     for (int members = in.getChar(); members > 0; members--) {
       skip(2); // the modifiers
       String member = text(in.getChar()) + text(in.getChar());
@@ -125,23 +150,71 @@ public final class ClassFile {
         int length = in.getInt();
         if (isCode) {
           // The sizes of the stack and of the locals come first.
-          readCode(member, in.slice(in.position() + 8, in.getInt(in.position() + 4)), uses);
+          methods.put(member, in.slice(in.position() + 8, in.getInt(in.position() + 4)));
         }
         skip(length);
       }
     }
   }
 
-  private void readCode(String method, ByteBuffer code, List<Use> uses) throws IOException {
-    for (int at = 0; at < code.limit(); at = nextInstruction(code, at)) {
-      int opcode = code.get(at) & 0xFF;
-      if (opcode >= GETSTATIC && opcode <= INVOKEINTERFACE) {
-        int member = constants[code.getChar(at + 1)];
-        int owner = constants[in.getChar(member)];
-        int nameAndType = constants[in.getChar(member + 2)];
-        uses.add(new Use(method, opcode, text(in.getChar(owner)), text(in.getChar(nameAndType))));
+  private List<Use> readUses() throws IOException {
+    List<Use> uses = new ArrayList<>();
+    for (Map.Entry<String, ByteBuffer> method : methods.entrySet()) {
+      ByteBuffer code = method.getValue();
+      for (int at = 0; at < code.limit(); at = nextInstruction(code, at)) {
+        int opcode = code.get(at) & 0xFF;
+        if (opcode >= GETSTATIC && opcode <= INVOKEINTERFACE) {
+          int member = code.getChar(at + 1);
+          uses.add(new Use(method.getKey(), opcode, ownerOf(member), memberName(member)));
+        }
       }
     }
+    return uses;
+  }
+
+  private boolean onlyAssigns(RecordComponent[] parts) throws IOException {
+    List<Class<?>> types =
+        Stream.of(parts).<Class<?>>map(RecordComponent::getType).toList();
+    ByteBuffer code =
+        methods.get("<init>" + MethodType.methodType(void.class, types).descriptorString());
+    if (code == null
+        || nextByte(code) != ALOAD_0
+        || nextByte(code) != INVOKESPECIAL
+        || !ownerOf(code.getChar()).equals(nameOf(Record.class))) {
+      return false;
+    }
+    int slot = 1;
+    for (RecordComponent part : parts) {
+      if (nextByte(code) != ALOAD_0
+          || nextLoadedSlot(code) != slot
+          || nextByte(code) != PUTFIELD
+          || !memberName(code.getChar()).equals(part.getName())) {
+        return false;
+      }
+      slot += part.getType() == long.class || part.getType() == double.class ? 2 : 1;
+    }
+    return nextByte(code) == RETURN;
+  }
+
+  /** Reads an instruction, and returns the local variable that it loads, or -1. */
+  private static int nextLoadedSlot(ByteBuffer code) {
+    int opcode = nextByte(code);
+    if (opcode < ILOAD || opcode > ALOAD_3) {
+      return -1;
+    }
+    return opcode < ILOAD_0 ? nextByte(code) : (opcode - ILOAD_0) % 4;
+  }
+
+  private static int nextByte(ByteBuffer code) {
+    return code.get() & 0xFF;
+  }
+
+  private String ownerOf(int member) throws IOException {
+    return text(in.getChar(constants[in.getChar(constants[member])]));
+  }
+
+  private String memberName(int member) throws IOException {
+    return text(in.getChar(constants[in.getChar(constants[member] + 2)]));
   }
 
   private static int nextInstruction(ByteBuffer code, int at) throws IOException {
