@@ -152,6 +152,7 @@ final class HashOrder extends BeanSerializerModifier {
     private Object inOrder(Object value, SerializerProvider provider) throws IOException {
       Object attribute = provider.getAttribute(HashOrder.class);
       if (attribute == null
+          || value instanceof List
           || (value instanceof Map<?, ?> map ? map.size() : ((Collection<?>) value).size()) < 2
           || !CollectionBehaviour.isHashTable(value)) {
         return value;

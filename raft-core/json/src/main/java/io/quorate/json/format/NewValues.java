@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.quorate.json.JsonSharing;
 import io.quorate.runtime.hook.Rules;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
@@ -69,10 +70,14 @@ public final class NewValues {
   /** Returns the class that a restore gives a collection, or null if that would lose something. */
   public static @Nullable Class<?> restoredClassOf(DeclaredType type, Object collection) {
     CollectionBehaviour restored = type.restored(collection instanceof Map);
-    return restored != null
-            && CollectionBehaviour.beforeConversion(collection).lossIn(restored, type) == null
-        ? restored.type()
-        : null;
+    if (restored == null) {
+      return null;
+    }
+    // Most new collections are of this class, which has no order or comparator that it could lose.
+    boolean isKept =
+        (collection.getClass() == ArrayList.class && restored.type() == ArrayList.class)
+            || CollectionBehaviour.beforeConversion(collection).lossIn(restored, type) == null;
+    return isKept ? restored.type() : null;
   }
 
   /** Returns a copy of a set or a map in the order of the JSON of its keys. */

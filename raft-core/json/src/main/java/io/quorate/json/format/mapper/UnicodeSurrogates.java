@@ -17,8 +17,11 @@ public final class UnicodeSurrogates {
   /** Replaces the escapes within the array of a text, and returns the new length. */
   public static int unescape(CharBuffer text) {
     char[] chars = text.array();
-    int length = 0;
     int next = 0;
+    while (next < text.limit() && chars[next] != '\\') {
+      next++; // Most texts have no escape, and then nothing moves.
+    }
+    int length = next;
     while (next < text.limit()) {
       if (chars[next] != '\\' || next + 1 == text.limit()) {
         chars[length++] = chars[next++];
