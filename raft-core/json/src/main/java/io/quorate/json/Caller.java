@@ -139,11 +139,11 @@ public final class Caller<S> {
       Class<E> type,
       Consumer<? super R> onResult,
       Consumer<? super E> onEvent) {
-    var unused = codecOf(type);
+    Codec<Object> codec = codecOf(type);
     return new Follower<R, E>(
             () -> list(query),
-            (cursor, wait) -> events(type, cursor, wait),
-            route::mayRetry,
+            route,
+            (cursor, reply) -> eventsIn(reply, cursor, codec, type),
             requireNonNull(onResult, "onResult"),
             requireNonNull(onEvent, "onEvent"))
         .ended();
@@ -168,21 +168,26 @@ public final class Caller<S> {
    */
   public <E> CompletableFuture<Events<E>> events(Class<E> type, String cursor, Duration wait) {
     Codec<Object> codec = codecOf(type);
-    return decodedAside(route.events(Cursor.parse(cursor).toString(), wait), reply -> {
-      if (reply.isEmpty()) {
-        return new Events<>(List.of(), cursor);
-      } else if (reply.get().equals(Page.GAP)) {
-        throw new MissedEventsException("the server lacks events after this cursor", null);
-      }
-      Page page = Page.of(reply.get());
-      try {
-        return new Events<>(
-            page.parts().stream().map(codec::decode).map(type::cast).toList(), page.cursor());
-      } catch (IllegalArgumentException e) {
-        FormatLog.onUnreadableEvent(e);
-        throw new MissedEventsException("this release cannot read an event", e);
-      }
-    });
+    return decodedAside(
+        route.events(Cursor.parse(cursor).toString(), wait),
+        reply -> eventsIn(reply, cursor, codec, type));
+  }
+
+  private static <E> Events<E> eventsIn(
+      Optional<Bytes> reply, String cursor, Codec<Object> codec, Class<E> type) {
+    if (reply.isEmpty()) {
+      return new Events<>(List.of(), cursor);
+    } else if (reply.get().equals(Page.GAP)) {
+      throw new MissedEventsException("the server lacks events after this cursor", null);
+    }
+    Page page = Page.of(reply.get());
+    try {
+      return new Events<>(
+          page.parts().stream().map(codec::decode).map(type::cast).toList(), page.cursor());
+    } catch (IllegalArgumentException e) {
+      FormatLog.onUnreadableEvent(e);
+      throw new MissedEventsException("this release cannot read an event", e);
+    }
   }
 
   /** Returns the codec of the events, or throws unless the service has them with this type. */

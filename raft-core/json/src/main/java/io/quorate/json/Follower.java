@@ -7,13 +7,14 @@ import io.quorate.NodeStoppedException;
 import io.quorate.UnavailableException;
 import io.quorate.concurrent.RequestFuture;
 import io.quorate.json.format.typed.FormatLog;
+import io.quorate.model.Bytes;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,8 +36,8 @@ final class Follower<R extends @Nullable Object, E> {
   });
 
   private final Supplier<CompletableFuture<Listing<R>>> listings;
-  private final BiFunction<String, Duration, CompletableFuture<Events<E>>> events;
-  private final Predicate<Throwable> mayRetry;
+  private final Route<?> route;
+  private final BiFunction<String, Optional<Bytes>, Events<E>> decode;
   private final Consumer<? super R> onResult;
   private final Consumer<? super E> onEvent;
   private final CompletableFuture<Void> ended;
@@ -45,15 +46,21 @@ final class Follower<R extends @Nullable Object, E> {
   /** The place of the listeners, or null if they need the query's result. */
   private @Nullable String cursor;
 
+  /**
+   * Asks the query.
+   *
+   * @param decode returns the events in the reply to a cursor. It runs in the task of the
+   *     listeners, so that an event changes its thread only once.
+   */
   Follower(
       Supplier<CompletableFuture<Listing<R>>> listings,
-      BiFunction<String, Duration, CompletableFuture<Events<E>>> events,
-      Predicate<Throwable> mayRetry,
+      Route<?> route,
+      BiFunction<String, Optional<Bytes>, Events<E>> decode,
       Consumer<? super R> onResult,
       Consumer<? super E> onEvent) {
     this.listings = listings;
-    this.events = events;
-    this.mayRetry = mayRetry;
+    this.route = route;
+    this.decode = decode;
     this.onResult = onResult;
     this.onEvent = onEvent;
     CompletableFuture<Listing<R>> first = listings.get();
@@ -80,18 +87,28 @@ final class Follower<R extends @Nullable Object, E> {
     if (from == null) {
       await(listings.get(), this::onListed);
     } else {
-      await(events.apply(from, WAIT), this::onEvents);
+      await(route.events(from, WAIT), reply -> onEvents(from, reply));
     }
   }
 
   private void onListed(Listing<R> listing) {
     cursor = listing.cursor();
     onResult.accept(listing.result());
+    ask();
   }
 
-  private void onEvents(Events<E> next) {
+  private void onEvents(String from, Optional<Bytes> reply) {
+    Events<E> next;
+    try {
+      next = decode.apply(from, reply);
+    } catch (MissedEventsException gap) {
+      cursor = null;
+      askLater();
+      return;
+    }
     cursor = next.cursor();
     next.all().stream().takeWhile(any -> !ended.isDone()).forEach(onEvent);
+    ask();
   }
 
   private <T> void await(CompletableFuture<T> request, Consumer<T> onAnswer) {
@@ -107,9 +124,10 @@ final class Follower<R extends @Nullable Object, E> {
               return;
             } else if (failure == null) {
               onAnswer.accept(answer);
-              ask();
+            } else if (route.mayRetry(failure)) {
+              askLater();
             } else {
-              recover(failure);
+              end(failure);
             }
           } catch (Throwable e) {
             end(e);
@@ -118,17 +136,11 @@ final class Follower<R extends @Nullable Object, E> {
         executorFor(request));
   }
 
-  private void recover(Throwable failure) {
-    if (failure instanceof MissedEventsException) {
-      cursor = null;
-    } else if (!mayRetry.test(failure)) {
-      end(failure);
-      return;
-    }
-    // The pause also keeps a reader that cannot keep up from asking its query without a break.
+  /** The pause also keeps a reader that cannot keep up from asking its query without a break. */
+  private void askLater() {
     await(
         ended.<Boolean>newIncompleteFuture().completeOnTimeout(true, PAUSE_MILLIS, MILLISECONDS),
-        any -> {});
+        any -> ask());
   }
 
   private void end(Throwable failure) {

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The recent events of one state machine, as JSON. They are no part of the state, and a replay
@@ -46,6 +47,11 @@ public final class EventRing {
 
   private LogHistory history = any -> null;
 
+  /** The last page, until the ring changes. Readers that keep up all ask for the same one. */
+  private @Nullable Answer recent;
+
+  private record Answer(String cursor, Bytes page) {}
+
   /** Takes the log of the server, by which the ring judges the cursors of other rings. */
   public void useHistory(LogHistory history) {
     this.history = history;
@@ -59,6 +65,7 @@ public final class EventRing {
   /** Notes that the events of this entry follow. */
   public void moveTo(long entry) {
     index = entry;
+    recent = null;
   }
 
   /** Begins a new ring for a state that has replaced the old one, and ends with this entry. */
@@ -67,7 +74,7 @@ public final class EventRing {
     bytes = 0;
     id++;
     floor = last;
-    index = last;
+    moveTo(last);
   }
 
   /** Adds an event of the call that runs. */
@@ -101,6 +108,7 @@ public final class EventRing {
       }
     }
     WatchKeys.changed(EventRing.class);
+    recent = null;
     pending.clear();
     pendingBytes = 0;
   }
@@ -122,7 +130,15 @@ public final class EventRing {
   /** The condition of a watch: returns a page of the events after a cursor, or a gap. */
   public Optional<Bytes> after(String cursor) {
     WatchKeys.waitFor(EventRing.class);
-    Cursor from = Cursor.parse(cursor);
+    if (recent != null && recent.cursor.equals(cursor)) {
+      return Optional.of(recent.page);
+    }
+    Optional<Bytes> page = pageAfter(Cursor.parse(cursor));
+    page.ifPresent(found -> recent = new Answer(cursor, found));
+    return page;
+  }
+
+  private Optional<Bytes> pageAfter(Cursor from) {
     if (from.index() < floor
         || from.index() > index
         || (from.ring() != id && !from.history().equals(history.nameAt(from.index())))) {
