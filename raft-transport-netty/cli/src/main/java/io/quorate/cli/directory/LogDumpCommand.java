@@ -2,6 +2,7 @@
 package io.quorate.cli.directory;
 
 import io.quorate.StoppedServer;
+import io.quorate.cli.console.Json;
 import io.quorate.cli.console.Output;
 import io.quorate.cli.console.UsageException;
 import io.quorate.log.StoppedLog;
@@ -15,7 +16,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -116,7 +116,7 @@ final class LogDumpCommand extends DirectoryCommand {
       try {
         List<LogEntry> entries =
             logs.entries(group(), next, partBytes == 1 ? next : last, partBytes);
-        entries.forEach(entry -> print(entry, marks.getOrDefault(entry.index(), "")));
+        print(entries, marks);
         next += entries.size();
       } catch (IOException e) {
         if (partBytes == 1) {
@@ -166,28 +166,35 @@ final class LogDumpCommand extends DirectoryCommand {
         + (first > 1 ? ", and a snapshot has replaced those up to " + (first - 1) : "");
   }
 
-  private void print(LogEntry entry, String mark) {
-    String content = output.isJson() ? EntryContent.of(entry) : EntryContent.forPeople(entry);
+  /** Prints all lines at once, because a write for each would take most of the time. */
+  private void print(List<LogEntry> entries, Map<Long, String> marks) {
+    StringBuilder lines = new StringBuilder();
+    try {
+      for (LogEntry entry : entries) {
+        lines.append(lineOf(entry, marks.getOrDefault(entry.index(), "")));
+        lines.append(System.lineSeparator());
+      }
+    } finally {
+      output.printPart(lines.toString());
+    }
+  }
+
+  private String lineOf(LogEntry entry, String mark) {
     String kind = EntryContent.kind(entry);
     String time = entry.time() == 0 ? "-" : Instant.ofEpochMilli(entry.time()).toString();
+    int size = entry.payload().size();
+    if (!output.isJson()) {
+      return (entry.index() + " t" + entry.term() + " " + kind + " " + time + " " + size + " B "
+              + EntryContent.forPeople(entry) + mark)
+          .stripTrailing();
+    }
     Map<String, Object> map = new LinkedHashMap<>();
     map.put("index", entry.index());
     map.put("term", entry.term());
     map.put("kind", kind);
     map.put("time", time);
-    map.put("size", entry.payload().size());
-    map.put("content", content);
-    output.print(
-        map,
-        String.format(
-                Locale.ROOT,
-                "%d t%d %s %s %d B %s",
-                entry.index(),
-                entry.term(),
-                kind,
-                time,
-                entry.payload().size(),
-                content + mark)
-            .stripTrailing());
+    map.put("size", size);
+    map.put("content", EntryContent.of(entry));
+    return Json.of(map);
   }
 }
