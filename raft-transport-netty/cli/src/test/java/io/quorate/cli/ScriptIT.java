@@ -35,13 +35,17 @@ class ScriptIT {
 
   /** Runs a command, checks its output, and returns whether its classes came from an archive. */
   private boolean run(String cache) throws Exception {
+    return run(cache, "status", "-Xmx128m");
+  }
+
+  private boolean run(String cache, String name, String option) throws Exception {
     Path log = directory.resolve("classes.log");
-    ProcessBuilder command = new ProcessBuilder("target/quorate", "status", "--help");
+    ProcessBuilder command = new ProcessBuilder("target/quorate", name, "--help");
     command.environment().put("JAVA_HOME", System.getProperty("java.home"));
     command.environment().put("QUORATE_CACHE", cache);
-    command.environment().put("QUORATE_OPTS", "-Xmx128m -Xlog:class+load:file=" + log);
+    command.environment().put("QUORATE_OPTS", option + " -Xlog:class+load:file=" + log);
     assertThat(ChildProcess.run(command, Await.LIMIT).strip())
-        .startsWith("Usage: quorate status")
+        .startsWith("Usage: quorate " + name)
         .endsWith("argument.");
     return Files.readString(log).contains(Quorate.class.getName() + " source: shared objects file");
   }
@@ -76,17 +80,32 @@ class ScriptIT {
     assertThat(run(cache.toString())).isFalse();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"query", "server"})
+  void anOptionThatDoesNotFitTheArchiveChangesNoOutput(String name) throws Exception {
+    String cache = directory.resolve("the cache").toString();
+    run(cache, name, "-Xmx128m");
+    run(cache, name, "-Xmx128m");
+    Await.until(() -> find("building").isEmpty());
+    assertThat(run(cache, name, "-Xmx128m")).isTrue();
+
+    boolean keepsArchive = run(cache, name, "--add-opens=java.base/java.lang=ALL-UNNAMED");
+    assertThat(keepsArchive)
+        .isEqualTo(name.equals("server") || Runtime.version().feature() < 24);
+    Await.until(() -> find("building").isEmpty());
+  }
+
   @Test
   void deletesOnlyItsOwnOldFolders() throws Exception {
     Path cache = Files.createDirectory(directory.resolve("the cache"));
     Files.setPosixFilePermissions(cache, PRIVATE);
-    for (int i = 0; i < 7; i++) {
+    for (int i = 0; i < 11; i++) {
       Files.createFile(Files.createDirectory(cache.resolve("classes-fall-" + i)).resolve("notes"));
       Files.createFile(Files.createDirectory(cache.resolve("classes-map-" + i)).resolve("source"));
     }
     run(cache.toString());
-    assertThat(find("notes")).hasSize(7);
-    assertThat(find("source")).hasSize(5);
+    assertThat(find("notes")).hasSize(11);
+    assertThat(find("source")).hasSize(9);
   }
 
   @Test
