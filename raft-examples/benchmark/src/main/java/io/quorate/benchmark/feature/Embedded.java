@@ -81,6 +81,10 @@ final class Embedded implements Access {
         .collect(Collectors.toMap(Embedded::id, addresses::get));
   }
 
+  static String seedsAsText(List<String> addresses) {
+    return "n0=%s,n1=%s,n2=%s".formatted(addresses.toArray());
+  }
+
   private <C, R> RaftNode<C, R> started(RaftNode.Builder<C, R> builder) throws IOException {
     RaftNode<C, R> node = builder.start();
     nodes.add(node);
@@ -90,10 +94,15 @@ final class Embedded implements Access {
   /** Makes this server the leader of all groups. */
   boolean lead() throws Exception {
     for (RaftNode<?, ?> node : nodes) {
-      node.awaitReady();
-      while (node.status().role() != RaftRole.LEADER) {
-        var unused = Processes.retry(() -> node.transferLeadership(node.id()).join());
-      }
+      lead(node);
+    }
+    return true;
+  }
+
+  static boolean lead(RaftNode<?, ?> node) throws Exception {
+    node.awaitReady();
+    while (node.status().role() != RaftRole.LEADER) {
+      var unused = Processes.retry(() -> node.transferLeadership(node.id()).join());
     }
     return true;
   }

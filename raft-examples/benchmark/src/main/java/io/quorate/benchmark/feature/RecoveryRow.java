@@ -90,7 +90,7 @@ final class RecoveryRow {
     String file = own.toString();
     String data = target.toString();
     List<String> addresses = clusters.get(0).addresses;
-    String seeds = "n0=%s,n1=%s,n2=%s".formatted(addresses.toArray());
+    String seeds = Embedded.seedsAsText(addresses);
     clusters.forEach(cluster -> turns.put(
         "embedded" + cluster.suffix,
         writing(() -> cluster

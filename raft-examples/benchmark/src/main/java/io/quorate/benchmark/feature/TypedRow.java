@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.benchmark.feature;
 
+import io.quorate.benchmark.engine.ChildJvm;
 import io.quorate.benchmark.feature.Rounds.Turn;
+import io.quorate.benchmark.results.Metric;
 import io.quorate.json.Caller;
 import java.io.Serializable;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -40,6 +43,11 @@ final class TypedRow {
           Instant.now(), new BigDecimal("19.90"), Collections.nCopies(lines, line));
     }
 
+    /** Returns the number of keys that one command of the fill stores from this one on. */
+    int countFrom(int key) {
+      return Math.min(KEYS_OF_FILL, keys - key);
+    }
+
     String title() {
       return (isOrder ? "order of " : "text of ") + bytes + " B among " + keys;
     }
@@ -49,6 +57,7 @@ final class TypedRow {
 
   static void run(Setup setup) throws Exception {
     List<QuorateCluster> clusters = setup.startQuorate(Access.BINARY + 1);
+    List<ChildJvm<SpringServer>> spring = SpringServer.startCluster(setup.processes());
     Inputs set = setup.inputs();
     int small = set.valueBytes.get(0);
     int large = set.valueBytes.get(1);
@@ -59,10 +68,16 @@ final class TypedRow {
         new Input(set, true, large, LARGE_VALUES),
         new Input(set, false, small, set.objects.get(1)))) {
       clusters.forEach(cluster -> cluster.leader().call(access -> fill(access, input)));
+      spring.get(0).call(server -> fill(server.catalog(), input));
       for (Method method : Method.values()) {
         Map<String, Turn> turns = Setup.turnsOf(
-            clusters,
-            (access, slice) -> Callers.measure(CALLERS, slice, typed(access, method, input)));
+            clusters, (access, slice) -> typed(access.catalog(), method, input, slice));
+        for (int server = 0; server < 2; server++) {
+          ChildJvm<SpringServer> jvm = spring.get(server);
+          turns.put(
+              server == 0 ? "Spring" : "Spring on a follower",
+              slice -> jvm.call(beans -> typed(beans.catalog(), method, input, slice)));
+        }
         Setup.turnsOf(
                 clusters.subList(0, 1),
                 (access, slice) -> Callers.measure(CALLERS, slice, binary(access, method, input)))
@@ -74,17 +89,24 @@ final class TypedRow {
 
   private static boolean fill(Access access, Input input) {
     for (int key = 0; key < input.keys; key += KEYS_OF_FILL) {
-      int count = Math.min(KEYS_OF_FILL, input.keys - key);
-      access.catalog().call(new Catalog.Put(key, count, input.value())).join();
-      access.put(null, BinaryCatalog.put(key, count, new byte[input.bytes])).join();
+      access
+          .put(null, BinaryCatalog.put(key, input.countFrom(key), new byte[input.bytes]))
+          .join();
+    }
+    return fill(access.catalog(), input);
+  }
+
+  private static boolean fill(Caller<Catalog> catalog, Input input) {
+    for (int key = 0; key < input.keys; key += KEYS_OF_FILL) {
+      catalog.call(new Catalog.Put(key, input.countFrom(key), input.value())).join();
     }
     return true;
   }
 
-  private static Callers.Request typed(Access access, Method method, Input input) {
-    Caller<Catalog> catalog = access.catalog();
+  private static Map<Metric, Double> typed(
+      Caller<Catalog> catalog, Method method, Input input, Duration slice) throws Exception {
     Catalog.Value value = input.value();
-    return caller -> {
+    return Callers.measure(CALLERS, slice, caller -> {
       int key = Callers.any(input.keys);
       CompletableFuture<?> result = switch (method) {
         case CALL -> catalog.call(new Catalog.Put(key, 1, value));
@@ -92,7 +114,7 @@ final class TypedRow {
         case QUERY -> catalog.query(new Catalog.Get(key));
       };
       result.join();
-    };
+    });
   }
 
   private static Callers.Request binary(Access access, Method method, Input input) {
