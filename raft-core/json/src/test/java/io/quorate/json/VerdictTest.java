@@ -26,6 +26,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -86,7 +87,11 @@ class VerdictTest {
     }
   }
 
+  /** Its set stays untracked, and its constructor has no code. */
+  record Ranking(ConcurrentSkipListSet<Key> keys) {}
+
   static final class Shop {
+    Ranking ranking = ranking();
     TreeMap<String, Item> items = new TreeMap<>(Map.of("a", new Item()));
     Map<String, Item> sold = new HashMap<>();
     Item featured;
@@ -121,6 +126,10 @@ class VerdictTest {
     Key key = new Key();
     key.number = number;
     return key;
+  }
+
+  private static Ranking ranking() {
+    return new Ranking(new ConcurrentSkipListSet<>(List.of(key(1), key(5))));
   }
 
   /** Each change with the field that its failure names, or with null if it stays. */
@@ -177,6 +186,11 @@ class VerdictTest {
       shop.keys.first().number = 2;
     }),
 
+    EQUAL_KEYS_IN_A_RECORD("Shop.ranking", shop -> shop.ranking.keys.first().number = 5),
+    EQUAL_KEYS_IN_A_NEW_RECORD("Shop.ranking", shop -> {
+      shop.ranking = ranking();
+      shop.ranking.keys.first().number = 5;
+    }),
     NULL_KEY("Shop.counts", shop -> shop.counts.put(null, 1)),
     NULL_KEY_IN_A_NEW_MAP("Shop.counts", shop -> shop.counts = Collections.singletonMap(null, 1)),
     NUMBER_AS_ANY_KEY("Shop.byAny", shop -> shop.byAny.put(1, 1)),

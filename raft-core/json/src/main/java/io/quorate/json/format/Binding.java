@@ -68,7 +68,7 @@ public final class Binding {
   /** An object with the values of the initializers, if no creator takes part. */
   private final @Nullable Object blank;
 
-  private final boolean hasCreator;
+  private final boolean onlyAssigns;
   private final boolean isFieldwise;
   private final boolean callsAccessors;
 
@@ -89,7 +89,7 @@ public final class Binding {
         : List.of();
     creator = maker.canCreateFromObjectWith() ? maker.getWithArgsCreator() : null;
     arguments = parameters.stream().mapToInt(each -> indexOf(each, names)).toArray();
-    hasCreator = creator != null && !onlyAssigns(creator);
+    onlyAssigns = creator != null && hasNoCode(creator);
     boolean hasMarks = parts.stream().anyMatch(part -> part.since() != null);
     blank = creator == null && hasMarks ? reading.instantiateBean(true) : null;
 
@@ -115,7 +115,7 @@ public final class Binding {
   }
 
   /** Returns whether a creator is a record's canonical constructor, and has no code of its own. */
-  private boolean onlyAssigns(AnnotatedWithParams creator) {
+  private boolean hasNoCode(AnnotatedWithParams creator) {
     Class<?> type = creator.getDeclaringClass();
     return type.isRecord()
         && creator.getMember() instanceof Constructor<?>
@@ -199,9 +199,17 @@ public final class Binding {
     return callsAccessors;
   }
 
-  /** Returns whether a restore passes fields to a constructor that may change or reject them. */
+  /** Returns whether a restore passes fields to a constructor, which may change or reject them. */
   public boolean hasCreator() {
-    return hasCreator;
+    return creator != null;
+  }
+
+  /**
+   * Returns true only if the creator does neither. No verdict may depend on this, because a server
+   * may be unable to read class files.
+   */
+  boolean onlyAssigns() {
+    return onlyAssigns;
   }
 
   /** Returns whether a restore passes this part to the creator. */

@@ -48,6 +48,11 @@ public class Exactness {
     return container instanceof List && type.is(List.class);
   }
 
+  /** Returns whether copies of the values so far could show a fault even without a creator. */
+  protected boolean needsCopies() {
+    return false;
+  }
+
   /** Returns a copy of a mutable value for a creator, which could change it, or null. */
   protected @Nullable Object isolate(DeclaredType type, Object value) {
     return value instanceof List<?> list && type.layoutOf(list).elements.isImmutable()
@@ -125,7 +130,10 @@ public class Exactness {
         return false;
       }
     }
-    return !layout.binding().hasCreator() || isKeptByCreator(layout, value);
+    Binding binding = layout.binding();
+    return !binding.hasCreator()
+        || (binding.onlyAssigns() && !needsCopies())
+        || isKeptByCreator(layout, value);
   }
 
   /** Returns true only if the creator of an object would neither reject nor change its fields. */

@@ -22,6 +22,9 @@ final class StoredExactness extends Exactness {
   private final Journal journal;
   private @Nullable Copier copier;
 
+  /** Whether a value was old, or a collection was no list, so that equal elements could merge. */
+  private boolean needsCopies;
+
   /** The tracked collections of which a creator makes hash tables, which a restore sorts. */
   final List<Object> rehashed = new ArrayList<>(0);
 
@@ -39,14 +42,21 @@ final class StoredExactness extends Exactness {
           ? null
           : saved.form();
     }
+    needsCopies |= form != null;
     return form != null && form.place.role == Place.Role.CHECKED && form.place.type() == type;
   }
 
   @Override
   protected boolean keepsContainer(DeclaredType type, Object container) {
+    needsCopies |= !(container instanceof List);
     return !CollectionUnwrapper.isWrapper(container.getClass())
         && !CollectionBehaviour.isView(container)
         && NewValues.restoredClassOf(type, container) != null;
+  }
+
+  @Override
+  protected boolean needsCopies() {
+    return needsCopies;
   }
 
   @Override

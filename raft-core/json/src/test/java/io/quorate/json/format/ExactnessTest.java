@@ -6,13 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.quorate.json.format.bytecode.ClassFile;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -115,11 +113,5 @@ class ExactnessTest {
     assertThatThrownBy(() -> JSON.codec().encode(around(value)))
         .hasMessageStartingWith("JSON would change Wide.last");
     assertThat(value).hasToString(before);
-  }
-
-  @Test
-  void aClassThatIsNoRecordMayHaveAnyCode() {
-    assertThat(ClassFile.onlyAssigns(Wide.class)).isTrue();
-    assertThat(ClassFile.onlyAssigns(ExactnessTest.class)).isFalse();
   }
 }

@@ -15,7 +15,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * A reader of the fields and methods that the code of a class uses (JVMS, chapters 4 and 6).
+ * A reader of the code of a class (JVMS, chapters 4 and 6): which fields and methods it uses, and
+ * whether a constructor does more than assign fields.
  *
  * <p>It ignores the version of a class file, which rises with each JDK, whereas ASM refuses a
  * version that is newer than itself. Only an unknown kind of constant or instruction stops it,
