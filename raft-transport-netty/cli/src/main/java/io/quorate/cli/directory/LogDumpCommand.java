@@ -30,6 +30,9 @@ final class LogDumpCommand extends DirectoryCommand {
   /** Number of bytes to read at once. */
   private static final long PART_BYTES = 1 << 20;
 
+  /** Number of characters that are worth a write. */
+  private static final int PRINTED_CHARS = 1 << 16;
+
   /** Number of times that the log of a running server is opened before a failure counts. */
   private static final int MAX_ATTEMPTS = 20;
 
@@ -166,13 +169,17 @@ final class LogDumpCommand extends DirectoryCommand {
         + (first > 1 ? ", and a snapshot has replaced those up to " + (first - 1) : "");
   }
 
-  /** Prints all lines at once, because a write for each would take most of the time. */
+  /** Prints many lines at once, because a write for each would take most of the time. */
   private void print(List<LogEntry> entries, Map<Long, String> marks) {
     StringBuilder lines = new StringBuilder();
     try {
       for (LogEntry entry : entries) {
         lines.append(lineOf(entry, marks.getOrDefault(entry.index(), "")));
         lines.append(System.lineSeparator());
+        if (lines.length() >= PRINTED_CHARS) {
+          output.printPart(lines.toString());
+          lines.setLength(0);
+        }
       }
     } finally {
       output.printPart(lines.toString());
