@@ -47,6 +47,15 @@ interface Route<S> {
         || failure instanceof NotLeaderException;
   }
 
+  /** Lets the codec's refusal of a query fail the future, as that of a command does. */
+  private static <T> CompletableFuture<T> failingIfRefused(Supplier<CompletableFuture<T>> request) {
+    try {
+      return request.get();
+    } catch (IllegalArgumentException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
   record Local<S>(RaftNode<TypedCommand<S, ?>, Bytes> node, TypedStateMachine<S> machine)
       implements Route<S> {
     @Override
@@ -92,13 +101,8 @@ interface Route<S> {
     private <T> CompletableFuture<T> withCopy(
         TypedQuery<S, ?> query, Function<TypedQuery<S, ?>, CompletableFuture<T>> ask) {
       TypedService<S> service = machine.service();
-      TypedQuery<S, ?> copy;
-      try {
-        copy = service.settings.hasClients ? service.queries.json.copyOf(query) : query;
-      } catch (IllegalArgumentException e) {
-        return CompletableFuture.failedFuture(e);
-      }
-      return ask.apply(copy);
+      return failingIfRefused(() ->
+          ask.apply(service.settings.hasClients ? service.queries.json.copyOf(query) : query));
     }
   }
 
@@ -141,14 +145,14 @@ interface Route<S> {
         TypedQuery<S, ?> query,
         ReadConsistency consistency,
         @Nullable Duration timeout) {
-      return timeout == null
+      return failingIfRefused(() -> timeout == null
           ? client.query(registered, query, consistency)
-          : client.query(registered, query, consistency, timeout);
+          : client.query(registered, query, consistency, timeout));
     }
 
     @Override
     public CompletableFuture<Optional<Bytes>> watch(TypedQuery<S, ?> query, Duration timeout) {
-      return client.watch(service.remoteQuery, query, timeout);
+      return failingIfRefused(() -> client.watch(service.remoteQuery, query, timeout));
     }
   }
 }
