@@ -44,8 +44,9 @@ class OnlyGroupTest {
       servers.stop("n3");
       assertTaken(servers.run("version"));
       Run doubtful = servers.run("backup", backup + "2", "--timeout=1");
-      assertThat(doubtful.code()).isOne();
-      assertThat(doubtful.err()).doesNotContain(NOTE);
+      assertThat(doubtful.code()).isEqualTo(2);
+      assertThat(doubtful.err()).contains("Add --all-groups, or --group 7").doesNotContain(NOTE);
+      assertThat(Path.of(backup + "2")).doesNotExist();
     }
   }
 
