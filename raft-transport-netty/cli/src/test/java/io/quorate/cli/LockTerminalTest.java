@@ -225,14 +225,15 @@ class LockTerminalTest {
     assertThat(lock.getHolder()).isEmpty();
   }
 
-  /** Java starts a program through a child, which the key can stop or end on its way. */
+  /** Java starts a program through a child, which the key can reach on its way. */
   @ParameterizedTest
-  @CsvSource({"3, 130", "26, 148"})
-  void aKeyDuringTheStartCounts(int key, int code) throws Exception {
+  @CsvSource({"PATH, 3, 130", "PATH, 26, 148", "LD_LIBRARY_PATH, 3, 130", "LD_LIBRARY_PATH, 26, 148"
+  })
+  void aKeyDuringTheStartCounts(String variable, int key, int code) throws Exception {
     open("exec sleep 100", "exec bash --norc -i");
-    // The child needs many milliseconds to search this PATH.
+    // The child needs many milliseconds to search these directories, and no pipe holds them all.
     terminal.send("PROMPT_COMMAND='echo $? >> code'; SLOW=$(printf '/none/%d:' {1..9000})");
-    terminal.send("PATH=$SLOW$PATH sh tool --lease=1h -- sh job");
+    terminal.send(variable + "=$SLOW$PATH sh tool --lease=1h -- sh job");
     await(() -> read("tool.pid").endsWith("\n"));
     ProcessHandle tool =
         ProcessHandle.of(Long.parseLong(read("tool.pid").strip())).orElseThrow();
