@@ -4,6 +4,7 @@ package io.quorate.json;
 import static io.quorate.ReadConsistency.LINEARIZABLE;
 
 import io.quorate.Applied;
+import io.quorate.Codec;
 import io.quorate.NotLeaderException;
 import io.quorate.OverloadedException;
 import io.quorate.Query;
@@ -48,12 +49,15 @@ interface Route<S> {
   }
 
   /** Lets the codec's refusal of a query fail the future, as that of a command does. */
-  private static <T> CompletableFuture<T> failingIfRefused(Supplier<CompletableFuture<T>> request) {
+  private static <Q, T> CompletableFuture<T> unlessRefused(
+      Supplier<Q> encoding, Function<Q, CompletableFuture<T>> ask) {
+    Q encoded;
     try {
-      return request.get();
+      encoded = encoding.get();
     } catch (IllegalArgumentException e) {
       return CompletableFuture.failedFuture(e);
     }
+    return ask.apply(encoded);
   }
 
   record Local<S>(RaftNode<TypedCommand<S, ?>, Bytes> node, TypedStateMachine<S> machine)
@@ -101,8 +105,8 @@ interface Route<S> {
     private <T> CompletableFuture<T> withCopy(
         TypedQuery<S, ?> query, Function<TypedQuery<S, ?>, CompletableFuture<T>> ask) {
       TypedService<S> service = machine.service();
-      return failingIfRefused(() ->
-          ask.apply(service.settings.hasClients ? service.queries.json.copyOf(query) : query));
+      return unlessRefused(
+          () -> service.settings.hasClients ? service.queries.json.copyOf(query) : query, ask);
     }
   }
 
@@ -145,14 +149,22 @@ interface Route<S> {
         TypedQuery<S, ?> query,
         ReadConsistency consistency,
         @Nullable Duration timeout) {
-      return failingIfRefused(() -> timeout == null
-          ? client.query(registered, query, consistency)
-          : client.query(registered, query, consistency, timeout));
+      return unlessRefused(
+          () -> registered.question().encode(query),
+          bytes -> timeout == null
+              ? client.query(forBytes(registered), bytes, consistency)
+              : client.query(forBytes(registered), bytes, consistency, timeout));
     }
 
     @Override
     public CompletableFuture<Optional<Bytes>> watch(TypedQuery<S, ?> query, Duration timeout) {
-      return failingIfRefused(() -> client.watch(service.remoteQuery, query, timeout));
+      return unlessRefused(
+          () -> service.remoteQuery.question().encode(query),
+          bytes -> client.watch(forBytes(service.remoteQuery), bytes, timeout));
+    }
+
+    private static Query<Bytes, Bytes> forBytes(Query<?, Bytes> registered) {
+      return new Query<>(registered.name(), Codec.bytes(), registered.answer());
     }
   }
 }

@@ -2,6 +2,7 @@
 package io.quorate.examples.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.fixtures.Await;
@@ -12,6 +13,7 @@ import io.quorate.json.TypedQuery;
 import io.quorate.json.TypedService;
 import io.quorate.json.TypedTests;
 import io.quorate.transport.netty.loopback.LoopbackPorts;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -52,6 +54,13 @@ class RefusedQueryTest {
     }
   }
 
+  record Any() implements Question {
+    @Override
+    public Optional<Long> answer(Tally tally) {
+      return Optional.of(tally.sum);
+    }
+  }
+
   private static void assertFails(Caller<Tally> tally) {
     var query = new Above(1);
     List<CompletableFuture<?>> futures = List.of(
@@ -65,6 +74,10 @@ class RefusedQueryTest {
             .cause()
             .isInstanceOf(IllegalArgumentException.class)
             .hasMessageStartingWith("JSON would change Above.limit"));
+    // An invalid argument is the caller's mistake, and throws at once.
+    assertThatIllegalArgumentException()
+        .isThrownBy(
+            () -> tally.watchUntilPresent(new Any(), Duration.ofSeconds(-1)).cancel(false));
   }
 
   @Test
