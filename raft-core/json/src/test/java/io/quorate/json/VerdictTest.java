@@ -90,7 +90,23 @@ class VerdictTest {
   /** Its set stays untracked, and its constructor has no code. */
   record Ranking(ConcurrentSkipListSet<Key> keys) {}
 
+  static final class Seat {
+    int taken;
+  }
+
+  record Booking(Seat seat) {
+    Booking {
+      if (++seat.taken > 2) {
+        throw new IllegalArgumentException("overbooked");
+      }
+    }
+  }
+
+  /** Its constructor has no code, but that of its part has. */
+  record Trip(Booking booking) {}
+
   static final class Shop {
+    Trip trip;
     Ranking ranking = ranking();
     TreeMap<String, Item> items = new TreeMap<>(Map.of("a", new Item()));
     Map<String, Item> sold = new HashMap<>();
@@ -191,6 +207,8 @@ class VerdictTest {
       shop.ranking = ranking();
       shop.ranking.keys.first().number = 5;
     }),
+    CHANGED_BY_AN_INNER_CONSTRUCTOR(
+        "Shop.trip", shop -> shop.trip = new Trip(new Booking(new Seat()))),
     NULL_KEY("Shop.counts", shop -> shop.counts.put(null, 1)),
     NULL_KEY_IN_A_NEW_MAP("Shop.counts", shop -> shop.counts = Collections.singletonMap(null, 1)),
     NUMBER_AS_ANY_KEY("Shop.byAny", shop -> shop.byAny.put(1, 1)),

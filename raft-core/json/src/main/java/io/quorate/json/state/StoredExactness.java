@@ -22,7 +22,10 @@ final class StoredExactness extends Exactness {
   private final Journal journal;
   private @Nullable Copier copier;
 
-  /** Whether a value was old, or a collection was no list, so that equal elements could merge. */
+  /**
+   * Whether a value was old, a creator could change one, or a collection was no list, so that equal
+   * elements could merge.
+   */
   private boolean needsCopies;
 
   /** The tracked collections of which a creator makes hash tables, which a restore sorts. */
@@ -61,6 +64,7 @@ final class StoredExactness extends Exactness {
 
   @Override
   protected @Nullable Object isolate(DeclaredType type, Object value) {
+    needsCopies = true;
     try {
       return copier().copy(value);
     } catch (RuntimeException e) {
