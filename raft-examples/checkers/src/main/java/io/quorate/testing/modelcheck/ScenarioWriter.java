@@ -113,7 +113,7 @@ final class ScenarioWriter {
     } else if (event instanceof ServerEvent.Propose proposed) {
       lines.add("propose " + node + " \"" + proposed.command() + "\"");
     } else if (event instanceof ServerEvent.Read read) {
-      lines.add("read " + node + " r" + read.number() + " disk");
+      lines.add("read " + node + " r" + read.number());
     } else if (event instanceof ServerEvent.Change asked) {
       lines.add("change " + node + words(asked.change()));
     } else if (event instanceof ServerEvent.Restart) {

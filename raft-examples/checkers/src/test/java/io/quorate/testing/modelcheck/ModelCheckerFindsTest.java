@@ -60,9 +60,9 @@ final class ModelCheckerFindsTest {
   @TempDir
   private Path folder;
 
-  /** Returns all bugs, or the first two for the sample. */
+  /** Returns all bugs, or the first three for the sample, of which one has a read. */
   static Stream<Bug> bugs() {
-    return allBugs().limit(Campaigns.size(2L, Long.MAX_VALUE));
+    return allBugs().limit(Campaigns.size(3L, Long.MAX_VALUE));
   }
 
   private static Stream<Bug> allBugs() {
@@ -81,6 +81,12 @@ final class ModelCheckerFindsTest {
             "state.outbox.send(response);",
             "--nodes 2 --terms 2",
             "durability"),
+        staleRead(
+            "a question that confirms the reads of others",
+            "Reading",
+            "asker.commit.onRead(state.commitIndex);",
+            "asker.contact.onAnswer(leader.reads.round(), asker.contact.report(), 0, 0);",
+            "reads"),
         new Bug(
             "a commit of an earlier term by counting",
             "quorum/CommitRule",
@@ -133,12 +139,6 @@ final class ModelCheckerFindsTest {
             "return member.isDiskKnown()",
             "return !configuration.isVoter(asker.id) || member.isDiskKnown()",
             "reads-learner"),
-        staleRead(
-            "a question that confirms the reads of others",
-            "Reading",
-            "asker.commit.onRead(state.commitIndex);",
-            "asker.contact.onAnswer(leader.reads.round(), asker.contact.report(), 0, 0);",
-            "reads"),
         staleRead(
             "an answer that serves later questions",
             "Reading",
