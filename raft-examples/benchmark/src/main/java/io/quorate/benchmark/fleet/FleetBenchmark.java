@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /**
@@ -133,10 +134,16 @@ public final class FleetBenchmark {
   private Row settle() throws InterruptedException {
     long begunAt = System.nanoTime();
     Duration cpuBefore = fleet.serverCpu();
+    // One late request opens connections again, so the row needs the count that ends the wait.
+    var latest = new AtomicReference<>(connections.count());
     Fleet.holdsInTime(
-        () -> connections.count().stream().mapToLong(Long::longValue).sum()
-            <= fleet.instances() + OTHER_CONNECTIONS);
-    return row("settling", begunAt, cpuBefore, Duration.ZERO);
+        () -> isSettled(latest.getAndSet(connections.count())) && isSettled(latest.get()));
+    return row("settling", begunAt, cpuBefore, latest.get(), Duration.ZERO);
+  }
+
+  private boolean isSettled(List<Long> counts) {
+    return counts.stream().mapToLong(Long::longValue).sum()
+        <= fleet.instances() + OTHER_CONNECTIONS;
   }
 
   private void loseQuorum() throws IOException, InterruptedException {
@@ -163,15 +170,16 @@ public final class FleetBenchmark {
     Duration untilCurrent = Duration.ofNanos(System.nanoTime() - endedAt);
     // A lease or a session that the fault has broken may expire only now.
     Thread.sleep(plan.lease.toMillis() * 5 / 4);
-    return row(stage, begunAt, cpuBefore, untilCurrent);
+    return row(stage, begunAt, cpuBefore, connections.count(), untilCurrent);
   }
 
-  private Row row(String stage, long begunAt, Duration cpuBefore, Duration untilCurrent) {
+  private Row row(
+      String stage, long begunAt, Duration cpuBefore, List<Long> counts, Duration untilCurrent) {
     return new Row(
         stage,
         Duration.ofNanos(System.nanoTime() - begunAt),
         connections.takePeak(),
-        connections.count(),
+        counts,
         fleet.takeRemovals(),
         fleet.serverCpu().minus(cpuBefore),
         untilCurrent);
