@@ -7,9 +7,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /**
@@ -135,10 +135,13 @@ public final class FleetBenchmark {
     long begunAt = System.nanoTime();
     Duration cpuBefore = fleet.serverCpu();
     // One late request opens connections again, so the row needs the count that ends the wait.
-    var latest = new AtomicReference<>(connections.count());
-    Fleet.holdsInTime(
-        () -> isSettled(latest.getAndSet(connections.count())) && isSettled(latest.get()));
-    return row("settling", begunAt, cpuBefore, latest.get(), Duration.ZERO);
+    List<Long> latest = new ArrayList<>(connections.count());
+    Fleet.holdsInTime(() -> {
+      boolean wasSettled = isSettled(latest);
+      Collections.copy(latest, connections.count());
+      return wasSettled && isSettled(latest);
+    });
+    return row("settling", begunAt, cpuBefore, latest, Duration.ZERO);
   }
 
   private boolean isSettled(List<Long> counts) {
