@@ -2,6 +2,8 @@
 package io.quorate.benchmark.feature;
 
 import java.io.IOException;
+import java.net.Socket;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +27,9 @@ final class Dqlite {
           "dqlite-demo", "--api", apis.get(server), "--db", nodes.get(server), "--dir", directory));
       command.addAll(server == 0 ? List.of() : List.of("--join", nodes.get(0)));
       processes.daemon(command);
+      // Each server joins and creates a table before it listens, which two must not do at once.
+      URI api = URI.create("tcp://" + apis.get(server));
+      Processes.retry(() -> new Socket(api.getHost(), api.getPort())).close();
     }
     var unused = Processes.retry(() -> {
       if (processes.run(members).lines().filter(line -> line.endsWith("voter")).count() < 3) {
