@@ -99,14 +99,15 @@ public final class Quorate {
    * own program.
    */
   public static int run(String... args) {
-    if (isCommand(args, "lock", "run")) {
+    boolean startsProgram = isCommand(args, "lock", "run");
+    if (startsProgram) {
       // A forked child keeps this JVM's signal handlers until it becomes the program. By default,
       // Java starts a helper, and can wait for ever if Ctrl-C ends that or Ctrl-Z stops it.
       // Java reads this property once, at the latest in the first call of System.getenv.
       System.setProperty("jdk.lang.Process.launchMechanism", "FORK");
     }
     // A key, a value or a program's argument must not be replaced by the content of a file.
-    boolean takesData = isCommand(args, "map") || isCommand(args, "lock", "run");
+    boolean takesData = isCommand(args, "map") || startsProgram;
     return commandLine(args).setExpandAtFiles(!takesData).execute(args);
   }
 

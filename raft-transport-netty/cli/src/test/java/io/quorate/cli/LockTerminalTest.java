@@ -106,8 +106,12 @@ class LockTerminalTest {
   @BeforeEach
   void writeTheTool() throws IOException {
     lock = structures.leasedLock(directory.toString());
+    writeTheTool(Quorate.class);
+  }
+
+  private void writeTheTool(Class<?> main) throws IOException {
     String words = Jvm.quick("-Xmx128m")
-        .running(Quorate.class, "lock", "run", "--cluster=test", "--server=" + ADDRESS, directory)
+        .running(main, "lock", "run", "--cluster=test", "--server=" + ADDRESS, directory)
         .command()
         .stream()
         .map(word -> "'" + word.replace("'", "'\\''") + "'")
@@ -230,6 +234,25 @@ class LockTerminalTest {
   @CsvSource({"PATH, 3, 130", "PATH, 26, 148", "LD_LIBRARY_PATH, 3, 130", "LD_LIBRARY_PATH, 26, 148"
   })
   void aKeyDuringTheStartCounts(String variable, int key, int code) throws Exception {
+    pressDuringTheStart(variable, key, code);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, 130", "26, 148"})
+  void aKeyDuringTheStartCountsInAnApplicationToo(int key, int code) throws Exception {
+    writeTheTool(Application.class);
+    pressDuringTheStart("PATH", key, code);
+  }
+
+  /** Reads its environment first, which fixes the way in which Java starts programs. */
+  public static final class Application {
+    public static void main(String[] args) {
+      assertThat(System.getenv("TEST_DIRECTORY")).isNotNull();
+      System.exit(Quorate.run(args));
+    }
+  }
+
+  private void pressDuringTheStart(String variable, int key, int code) throws Exception {
     open("exec sleep 100", "exec bash --norc -i");
     // The child needs many milliseconds to search these directories, and no pipe holds them all.
     terminal.send("PROMPT_COMMAND='echo $? >> code'; SLOW=$(printf '/none/%d:' {1..9000})");

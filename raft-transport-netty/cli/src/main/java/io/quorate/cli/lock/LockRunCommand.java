@@ -216,7 +216,7 @@ public final class LockRunCommand extends ClusterCommand {
         return Waits.join(signals.firstExitCode);
       }
       try (Signals stops = new Signals(Signals.JOB_CONTROL);
-          ProcessTree program = ProcessTree.start(command, handle.getFence())) {
+          ProcessTree program = ProcessTree.start(command, handle.getFence(), stops, shell)) {
         heldUntil = System.nanoTime() + minimum.toNanos();
         String doubt = new Supervisor(program, renewals, signals, stops, shell).awaitEnd();
         return doubt == null
@@ -224,7 +224,8 @@ public final class LockRunCommand extends ClusterCommand {
             : fail(IN_DOUBT, "the program has ended, but its lock was in doubt: " + doubt);
       }
     } catch (IOException e) {
-      return fail(CANNOT_START, Output.reasonOf(e));
+      // Ctrl-C, whose code is 130, can end the child before it has become the program.
+      return shell.report(signals.seen) ? 130 : fail(CANNOT_START, Output.reasonOf(e));
     } finally {
       release(handle, Duration.ofNanos(Math.max(0, heldUntil - System.nanoTime())));
     }

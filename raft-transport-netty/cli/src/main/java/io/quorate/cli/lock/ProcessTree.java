@@ -37,13 +37,21 @@ final class ProcessTree implements AutoCloseable {
     known.add(program.toHandle());
   }
 
-  static ProcessTree start(List<String> command, long fence) throws IOException {
+  static ProcessTree start(List<String> command, long fence, Signals stops, SignalShell shell)
+      throws IOException {
     ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
     builder.environment().put("QUORATE_FENCING_TOKEN", Long.toString(fence));
     // The name is what is unique, so that a nested run adds its marker and keeps this one.
     String marker = "QUORATE_RUN_" + UUID.randomUUID().toString().replace("-", "");
     builder.environment().put(marker, "1");
-    return new ProcessTree(builder.start(), marker);
+    // The start would wait for ever if Ctrl-Z stopped the child before it has become the program.
+    // That can happen in an application that has fixed Java's launch mechanism before Quorate.run.
+    CompletableFuture<?> waker = stops.firstExitCode.thenRun(() -> ProcessHandle.current()
+        .children()
+        .forEach(child -> shell.run("send CONT" + idOf(child) + "; echo")));
+    Process program = builder.start();
+    waker.cancel(false);
+    return new ProcessTree(program, marker);
   }
 
   boolean isRunning() {

@@ -47,14 +47,14 @@ final class SignalShell implements AutoCloseable {
   private @Nullable Process shell;
 
   /** Adds the witnessed signals to a set, and returns whether a SIGINT is new since last time. */
-  boolean report(Set<String> seen) {
+  synchronized boolean report(Set<String> seen) {
     run(":; echo");
     seen.addAll(witnessed);
     return witnessed.remove("INT");
   }
 
   /** Waits until a command prints an empty line. Returns false if this system has no shell. */
-  boolean run(String command) {
+  synchronized boolean run(String command) {
     try {
       if (shell == null || !shell.isAlive()) {
         shell = new ProcessBuilder("/bin/sh").start();
@@ -68,6 +68,7 @@ final class SignalShell implements AutoCloseable {
     }
   }
 
+  /** Takes no lock, because another thread may hold it while it waits for the paused shell. */
   void endPause() {
     if (shell != null) {
       shell.children().forEach(ProcessHandle::destroyForcibly);
