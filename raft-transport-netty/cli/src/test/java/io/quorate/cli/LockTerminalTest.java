@@ -234,25 +234,26 @@ class LockTerminalTest {
   @CsvSource({"PATH, 3, 130", "PATH, 26, 148", "LD_LIBRARY_PATH, 3, 130", "LD_LIBRARY_PATH, 26, 148"
   })
   void aKeyDuringTheStartCounts(String variable, int key, int code) throws Exception {
-    pressDuringTheStart(variable, key, code);
+    pressDuringTheStart(variable, key, code, 2);
   }
 
-  @ParameterizedTest
-  @CsvSource({"3, 130", "26, 148"})
-  void aKeyDuringTheStartCountsInAnApplicationToo(int key, int code) throws Exception {
+  @Test
+  void ctrlZDuringTheStartCountsInAnApplicationAndResumesNoOtherChild() throws Exception {
     writeTheTool(Application.class);
-    pressDuringTheStart("PATH", key, code);
+    pressDuringTheStart("PATH", 26, 148, 3);
+    assertThat(exists("resumed")).isFalse();
   }
 
-  /** Reads its environment first, which fixes the way in which Java starts programs. */
+  /** Starts a child of its own first, which fixes the way in which Java starts programs. */
   public static final class Application {
-    public static void main(String[] args) {
-      assertThat(System.getenv("TEST_DIRECTORY")).isNotNull();
+    public static void main(String[] args) throws IOException {
+      new ProcessBuilder("sh", "-c", "kill -s STOP $$; : > resumed").start();
       System.exit(Quorate.run(args));
     }
   }
 
-  private void pressDuringTheStart(String variable, int key, int code) throws Exception {
+  private void pressDuringTheStart(String variable, int key, int code, int children)
+      throws Exception {
     open("exec sleep 100", "exec bash --norc -i");
     // The child needs many milliseconds to search these directories, and no pipe holds them all.
     terminal.send("PROMPT_COMMAND='echo $? >> code'; SLOW=$(printf '/none/%d:' {1..9000})");
@@ -260,7 +261,7 @@ class LockTerminalTest {
     await(() -> read("tool.pid").endsWith("\n"));
     ProcessHandle tool =
         ProcessHandle.of(Long.parseLong(read("tool.pid").strip())).orElseThrow();
-    await(() -> lock.getHolder().isPresent() && tool.children().count() == 2);
+    await(() -> lock.getHolder().isPresent() && tool.children().count() == children);
 
     terminal.send(Character.toString(key));
 

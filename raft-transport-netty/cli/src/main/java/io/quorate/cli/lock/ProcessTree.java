@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,11 +47,20 @@ final class ProcessTree implements AutoCloseable {
     builder.environment().put(marker, "1");
     // The start would wait for ever if Ctrl-Z stopped the child before it has become the program.
     // That can happen in an application that has fixed Java's launch mechanism before Quorate.run.
-    CompletableFuture<?> waker = stops.firstExitCode.thenRun(() -> ProcessHandle.current()
-        .children()
-        .forEach(child -> shell.run("send CONT" + idOf(child) + "; echo")));
+    List<ProcessHandle> others = ProcessHandle.current().children().toList();
+    AtomicBoolean hasStarted = new AtomicBoolean();
+    CompletableFuture<?> waker = stops.firstExitCode.thenRun(() -> {
+      // The supervisor stops the program through this shell, so it cannot do so in between.
+      synchronized (shell) {
+        ProcessHandle.current()
+            .children()
+            .filter(child -> !hasStarted.get() && !others.contains(child))
+            .forEach(child -> shell.run("send CONT" + idOf(child) + "; echo"));
+      }
+    });
     Process program = builder.start();
     waker.cancel(false);
+    hasStarted.set(true);
     return new ProcessTree(program, marker);
   }
 
