@@ -2,22 +2,25 @@
 package io.quorate.text;
 
 import java.util.Objects;
-import java.util.regex.Pattern;
 
 /**
  * Describes and logs exceptions of users' code. Such an exception may be broken: {@code getMessage}
  * may throw, and then a logger that prints it throws too.
  */
 public final class Failures {
-  /** Only the first blank of a run can begin a match, or the time would be quadratic. */
-  private static final Pattern LINE_BREAK = Pattern.compile("(?:(?<!\\s)\\s*)?\\R\\s*");
+  /**
+   * Only the first blank of a run can begin a match, or the time would be quadratic. This is no
+   * compiled pattern, because the first failure may be a lack of memory, and a class whose
+   * initialization fails stays unusable.
+   */
+  private static final String LINE_BREAK = "(?:(?<!\\s)\\s*)?\\R\\s*";
 
   private Failures() {}
 
   /** Returns the exception's type and its message, if that can be read, as one printable line. */
   public static String describe(Throwable failure) {
     try {
-      return Printable.line(LINE_BREAK.matcher(failure.toString()).replaceAll(" "));
+      return Printable.line(failure.toString().replaceAll(LINE_BREAK, " "));
     } catch (Throwable broken) {
       return failure.getClass().getName();
     }

@@ -3,6 +3,9 @@ package io.quorate.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fixtures.Jvm;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -19,5 +22,34 @@ class FailuresTest {
   void isNotStalledByBlanks() {
     assertThat(Failures.describe(new Error("12" + " ".repeat(2_000_000) + "x")))
         .startsWith("java.lang.Error: 12 ");
+  }
+
+  @Test
+  void worksAgainAfterItsFirstUseLackedMemory() throws Exception {
+    assertThat(Jvm.run(FirstUse.class, "-Xmx16m", "-XX:+UseSerialGC"))
+        .contains("java.lang.Error: a b");
+  }
+
+  public static final class FirstUse {
+    public static void main(String[] arguments) {
+      Error failure = new Error("a\nb");
+      // Loads and links the class, so that only its initialization remains.
+      int unused = Failures.class.getDeclaredMethods().length;
+      List<Object> heap = new ArrayList<>(1000);
+      for (int size = 1 << 20; size > 0; ) {
+        try {
+          heap.add(new byte[size]);
+        } catch (OutOfMemoryError full) {
+          size /= 2;
+        }
+      }
+      try {
+        Failures.describe(failure);
+      } catch (OutOfMemoryError expected) {
+        // Only the later call must succeed.
+      }
+      heap.clear();
+      System.out.println(Failures.describe(failure));
+    }
   }
 }
