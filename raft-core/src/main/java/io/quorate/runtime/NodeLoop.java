@@ -25,6 +25,9 @@ final class NodeLoop<C, R> implements Workers.Handler<LoopTask> {
   private static final SafeLogger LOG = SafeLogger.limited(NodeLoop.class);
   private static final long CLOCK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+  /** Initializes that class early. At a stop without memory, it would stay unusable. */
+  private static final StopReason CLOSED = StopReason.CLOSED;
+
   private final NodeParts<C, R> parts;
   private final RaftCore core;
   private final Workers workers;
@@ -150,8 +153,8 @@ final class NodeLoop<C, R> implements Workers.Handler<LoopTask> {
   void end() {
     synchronized (core) {
       if (!effects.hasEnded()) {
-        effects.end(StopReason.CLOSED.text());
-        stop(StopReason.CLOSED);
+        effects.end(CLOSED.text());
+        stop(CLOSED);
       }
     }
   }
