@@ -31,14 +31,15 @@ class FailuresTest {
   }
 
   public static final class FirstUse {
+    static final List<Object> HEAP = new ArrayList<>(1000);
+
     public static void main(String[] arguments) {
       Error failure = new Error("a\nb");
       // Loads and links the class, so that only its initialization remains.
       int unused = Failures.class.getDeclaredMethods().length;
-      List<Object> heap = new ArrayList<>(1000);
       for (int size = 1 << 20; size > 0; ) {
         try {
-          heap.add(new byte[size]);
+          HEAP.add(new byte[size]);
         } catch (OutOfMemoryError full) {
           size /= 2;
         }
@@ -48,7 +49,7 @@ class FailuresTest {
       } catch (OutOfMemoryError expected) {
         // Only the later call must succeed.
       }
-      heap.clear();
+      HEAP.clear();
       System.out.println(Failures.describe(failure));
     }
   }
