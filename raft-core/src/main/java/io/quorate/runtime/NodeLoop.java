@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime;
 
+import io.quorate.OutcomeUnknownException;
 import io.quorate.core.RaftCore;
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
+import io.quorate.core.api.Refusal;
 import io.quorate.core.api.StopReason;
 import io.quorate.runtime.admin.CommittedConfigurations;
 import io.quorate.runtime.context.LoopTask;
@@ -11,6 +13,7 @@ import io.quorate.runtime.proposal.AutomaticEntries;
 import io.quorate.runtime.request.PendingRequest;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.text.Failures;
+import io.quorate.text.Printable;
 import io.quorate.text.SafeLogger;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -25,8 +28,11 @@ final class NodeLoop<C, R> implements Workers.Handler<LoopTask> {
   private static final SafeLogger LOG = SafeLogger.limited(NodeLoop.class);
   private static final long CLOCK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  /** Initializes that class early. At a stop without memory, it would stay unusable. */
-  private static final StopReason CLOSED = StopReason.CLOSED;
+  static {
+    // A stop needs these classes. Without memory, their initialization would fail for good.
+    List<Object> unused = List.of(
+        StopReason.CLOSED, Refusal.STOPPED, OutcomeUnknownException.ofRepeat(), Printable.line(""));
+  }
 
   private final NodeParts<C, R> parts;
   private final RaftCore core;
@@ -153,8 +159,8 @@ final class NodeLoop<C, R> implements Workers.Handler<LoopTask> {
   void end() {
     synchronized (core) {
       if (!effects.hasEnded()) {
-        effects.end(CLOSED.text());
-        stop(CLOSED);
+        effects.end(StopReason.CLOSED.text());
+        stop(StopReason.CLOSED);
       }
     }
   }

@@ -73,19 +73,19 @@ public final class RefusedRequests {
 
   /** Handles a refusal: the request fails, or begins again when there may be another leader. */
   public void onRefused(PendingRequest<?> request, Refusal reason) {
-    switch (reason) {
-      case NOT_LEADER, TRANSFERRING -> {
-        if (coreHandle.isRemoved()) {
-          callbacks.fail(request, request.removed());
-        } else {
-          add(request);
-        }
-      }
-      case TOO_MANY -> callbacks.fail(request, new OverloadedException(whyOverloaded(request)));
-      case STALLED -> callbacks.fail(request, FollowerRejections.ofStall(coreHandle.status()));
-      case DISK_FULL ->
-        callbacks.fail(request, FollowerRejections.ofFullDisks(coreHandle.status()));
-      case STOPPED -> callbacks.fail(request, request.stopped(stopReason));
+    // A switch would initialize a hidden class here, for which a stop may have no memory.
+    if (reason == Refusal.STOPPED) {
+      callbacks.fail(request, request.stopped(stopReason));
+    } else if (reason == Refusal.TOO_MANY) {
+      callbacks.fail(request, new OverloadedException(whyOverloaded(request)));
+    } else if (reason == Refusal.STALLED) {
+      callbacks.fail(request, FollowerRejections.ofStall(coreHandle.status()));
+    } else if (reason == Refusal.DISK_FULL) {
+      callbacks.fail(request, FollowerRejections.ofFullDisks(coreHandle.status()));
+    } else if (coreHandle.isRemoved()) {
+      callbacks.fail(request, request.removed());
+    } else {
+      add(request); // This server is not the leader, or is transferring its leadership.
     }
   }
 
