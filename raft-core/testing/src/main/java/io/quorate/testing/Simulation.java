@@ -75,23 +75,28 @@ public final class Simulation<C, R, S extends StateMachine<C, R>> {
   /** Number of voters at the start, or 0 if the seed decides. */
   private final int nodes;
 
+  private final Duration shrinkingCpu;
+
   private Simulation(
       Function<Settings, Workload<C, R, S>> workloads,
       BiFunction<Long, Integer, Plan> plans,
       long firstSeed,
       long lastSeed,
-      int nodes) {
+      int nodes,
+      Duration shrinkingCpu) {
     this.workloads = workloads;
     this.plans = plans;
     this.firstSeed = firstSeed;
     this.lastSeed = lastSeed;
     this.nodes = nodes;
+    this.shrinkingCpu = shrinkingCpu;
   }
 
   /** Returns a simulation of the seeds 1 to 100, which also decide the sizes of the clusters. */
   public static <C, R, S extends StateMachine<C, R>> Simulation<C, R, S> of(
       Workload<C, R, S> workload) {
-    return new Simulation<>(settings -> workload, PlanGenerator::generate, 1, 100, 0);
+    return new Simulation<>(
+        settings -> workload, PlanGenerator::generate, 1, 100, 0, MAX_SHRINKING_CPU);
   }
 
   /**
@@ -99,7 +104,8 @@ public final class Simulation<C, R, S extends StateMachine<C, R>> {
    */
   static <C, R, S extends StateMachine<C, R>> Simulation<C, R, S> of(
       Function<Settings, Workload<C, R, S>> workloads) {
-    return new Simulation<>(workloads, PlanGenerator::generateWithLoad, 1, 100, 0);
+    return new Simulation<>(
+        workloads, PlanGenerator::generateWithLoad, 1, 100, 0, MAX_SHRINKING_CPU);
   }
 
   /** Returns a simulation of all seeds from the first to the last one. */
@@ -108,7 +114,7 @@ public final class Simulation<C, R, S extends StateMachine<C, R>> {
       throw new IllegalArgumentException(
           "the first seed " + first + " is greater than the last seed " + last);
     }
-    return new Simulation<>(workloads, plans, first, last, nodes);
+    return new Simulation<>(workloads, plans, first, last, nodes, shrinkingCpu);
   }
 
   /** Returns a simulation whose clusters all start with this number of voters. */
@@ -116,7 +122,13 @@ public final class Simulation<C, R, S extends StateMachine<C, R>> {
     if (voters < 1 || voters > 9) {
       throw new IllegalArgumentException("the number of voters must be 1 to 9, not " + voters);
     }
-    return new Simulation<>(workloads, plans, firstSeed, lastSeed, voters);
+    return new Simulation<>(workloads, plans, firstSeed, lastSeed, voters, shrinkingCpu);
+  }
+
+  /** Returns a simulation whose shrunk plans do not depend on the speed of the machine. */
+  Simulation<C, R, S> withoutCpuLimit() {
+    return new Simulation<>(
+        workloads, plans, firstSeed, lastSeed, nodes, Duration.ofNanos(Long.MAX_VALUE));
   }
 
   /**
@@ -180,8 +192,7 @@ public final class Simulation<C, R, S extends StateMachine<C, R>> {
         failure.property().id(),
         repeated.orElse(failure).what());
     return repeated
-        .map(any ->
-            new Shrinker(runner, plan, failure, MAX_SHRINKING_RUNS, MAX_SHRINKING_CPU).shrink())
+        .map(any -> new Shrinker(runner, plan, failure, MAX_SHRINKING_RUNS, shrinkingCpu).shrink())
         .flatMap(smallest ->
             again(runner, smallest, failure).map(again -> report(smallest, again, again.what())))
         .orElseGet(() -> report(plan, failure, failure.what() + NOT_REPEATABLE));

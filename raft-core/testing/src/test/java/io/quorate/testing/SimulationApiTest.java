@@ -71,7 +71,8 @@ final class SimulationApiTest {
   @DisplayName("the plan of a failure is short and fails again in the same way")
   @Tag("thorough")
   void replay() {
-    Simulation<Long, Long, Sum> simulation = of(new SumWorkload(Sum::forgetful)).nodes(3);
+    Simulation<Long, Long, Sum> simulation =
+        of(new SumWorkload(Sum::forgetful)).nodes(3).withoutCpuLimit();
     SimulationReport.Failure first =
         simulation.seeds(1, Campaigns.size(3, 10)).run().failures().get(0);
     assertThat(first.property()).isEqualTo("I5");
@@ -93,7 +94,7 @@ final class SimulationApiTest {
   @DisplayName("only the first failure of a property gets a smaller plan")
   void laterFailuresAreNotShrunk() {
     List<SimulationReport.Failure> failures =
-        nondeterministic().seeds(1, 2).run().failures();
+        nondeterministic().withoutCpuLimit().seeds(1, 2).run().failures();
     assertThat(failures.get(0).plan().lines().count()).isLessThan(10);
     assertThat(failures.get(1).plan().lines().count()).isGreaterThan(20);
     assertThat(nondeterministic().replay(failures.get(1).plan()).failures()).hasSize(1);
