@@ -116,7 +116,14 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
     if (!IdentityFields.mustName(request, own)) {
       carryOut(request, role, responder);
     } else if (IdentityFields.admits(request, own)) {
-      carryOut(request, role, response -> responder.accept(IdentityFields.naming(own, response)));
+      // The group can get its identity while the request waits. A client that did not learn it
+      // from the answer would later accept any cluster.
+      boolean isFinal = own.isKnown() || request.action() instanceof Status;
+      carryOut(
+          request,
+          role,
+          response ->
+              responder.accept(IdentityFields.naming(isFinal ? own : served.identity(), response)));
     } else {
       responder.accept(IdentityFields.refusal(served.api().id(), own));
     }
