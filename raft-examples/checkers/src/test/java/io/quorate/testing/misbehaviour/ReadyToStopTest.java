@@ -52,6 +52,8 @@ final class ReadyToStopTest {
     assertThat(log).contains("Initializing 'io/quorate/core/api/StopReason'");
     assertThat(log.substring(log.indexOf(BEGIN)).lines())
         .filteredOn(line -> line.contains("Initializing 'io/quorate/"))
+        // That thread checks the health at its own times, and takes no part in the stop.
+        .filteredOn(line -> !line.contains("event-log"))
         .allMatch(line -> line.contains("(no method)"));
   }
 }
