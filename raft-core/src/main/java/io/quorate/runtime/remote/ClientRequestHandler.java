@@ -24,6 +24,7 @@ import io.quorate.text.Failures;
 import io.quorate.text.SafeLogger;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -113,7 +114,12 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
   /** Carries out a request unless it is meant for another cluster. */
   private void admit(ClientRequest request, ClientRole role, Consumer<ClientResponse> responder) {
     GroupIdentity own = identity;
-    if (!IdentityFields.mustName(request, own)) {
+    if (!own.isKnown()
+        && isForApplication(request.action())
+        && Objects.equals(own.bytes(), IdentityFields.expectedBy(request))) {
+      // This client takes no identity from this address, so it could not recognize the cluster.
+      responder.accept(IdentityFields.refusal(served.api().id(), own));
+    } else if (!IdentityFields.mustName(request, own)) {
       carryOut(request, role, responder);
     } else if (IdentityFields.admits(request, own)) {
       // The group can get its identity while the request waits. A client that did not learn it
@@ -134,10 +140,7 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
     ClientRequest.Action action = request.action();
     CompletableFuture<ClientResponse> answer;
     try {
-      if (action instanceof Propose
-          || action instanceof Ask
-          || action instanceof OpenSession
-          || action instanceof ReadChanges) {
+      if (isForApplication(action)) {
         String outside = noMember;
         if (outside == null) {
           application.start(request, responder);
@@ -158,6 +161,13 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
       answer = refuse(Failures.describe(e));
     }
     respond(answer, responder);
+  }
+
+  private static boolean isForApplication(ClientRequest.Action action) {
+    return action instanceof Propose
+        || action instanceof Ask
+        || action instanceof OpenSession
+        || action instanceof ReadChanges;
   }
 
   private ClientResponse report() {

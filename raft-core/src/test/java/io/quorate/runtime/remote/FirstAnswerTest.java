@@ -7,23 +7,39 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.Codec;
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientResponse;
+import io.quorate.client.GroupIdentity;
 import io.quorate.client.IdentityFields;
 import io.quorate.model.GroupId;
 import io.quorate.runtime.SteppedNode;
 import io.quorate.runtime.apply.ClientAccess;
 import io.quorate.spi.ClientRole;
+import io.quorate.wire.Fields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
+/** A client that uses a new cluster without learning its identity could go on with an empty one. */
 class FirstAnswerTest {
-  /** Otherwise the client could go on with an empty cluster, although it has used this one. */
+  private final SteppedNode node = new SteppedNode(Codec.utf8());
+  private final ServedNode<String, String> own = node.served();
+
   @Test
   void namesAnIdentityThatTheGroupGotWhileTheRequestWaited() {
-    SteppedNode node = new SteppedNode(Codec.utf8());
+    assertThat(answerToAnEarlyRequest(IdentityFields.ANY))
+        .returns(ClientResponse.Outcome.DONE, ClientResponse::outcome)
+        .returns(own.identity(), IdentityFields::namedIn);
+  }
+
+  /** A client sends this to an address that it was not given, and takes no identity from there. */
+  @Test
+  void refusesARequestThatExpectsNoIdentity() {
+    assertThat(answerToAnEarlyRequest(IdentityFields.expecting(GroupIdentity.NONE_YET)))
+        .returns(ClientResponse.Outcome.TRY_AGAIN, ClientResponse::outcome);
+  }
+
+  private ClientResponse answerToAnEarlyRequest(Fields fields) {
     node.workers.hold("log-writer");
-    ServedNode<String, String> own = node.served();
     ClientRequestRouter router = node.newRouter();
     router.serve(new ServedNode<>(
         own.api(),
@@ -35,21 +51,17 @@ class FirstAnswerTest {
         new ClientAccess<>(Codec.utf8(), Map.of(), Map.of(), false, Map.of())));
     List<ClientResponse> answers = new ArrayList<>();
     router.onRequest(
-        new ClientRequest(GroupId.FIRST, 5000, new ClientRequest.OpenSession(1), IdentityFields.ANY)
-            .toBytes(),
+        new ClientRequest(GroupId.FIRST, 5000, new ClientRequest.OpenSession(1), fields).toBytes(),
         ClientRole.CLIENT,
         answer -> answers.add(ClientResponse.fromBytes(answer)));
     node.workers.runAll();
     assertThat(own.identity().isKnown()).isFalse();
-    assertThat(answers).isEmpty();
 
     node.workers.release("log-writer");
     node.workers.pass(SECONDS.toNanos(4));
 
     assertThat(own.identity().isKnown()).isTrue();
-    assertThat(answers)
-        .singleElement()
-        .returns(ClientResponse.Outcome.DONE, ClientResponse::outcome)
-        .returns(own.identity(), IdentityFields::namedIn);
+    assertThat(answers).hasSize(1);
+    return answers.get(0);
   }
 }
