@@ -44,10 +44,16 @@ final class CallDispatcher {
   /** Shortest time between two checks whether the cluster has lost the last write. */
   private static final long CHECK_WRITE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** Time since the last result of a command in which the queue of commands counts as moving. */
-  private static final long MOVING_NANOS = TimeUnit.SECONDS.toNanos(1);
+  /** Shortest time between two second attempts of commands that wait in a queue. */
+  private static final long COPY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private static final int SWEEP_MILLIS = 25;
+
+  /**
+   * Number of sweeps without a result after which the queue of commands counts as stalled. A clock
+   * would also count a pause of the client, during which the results wait in its socket.
+   */
+  static final int STALLED_SWEEPS = 1000 / SWEEP_MILLIS;
 
   private final RequestSender sender;
   private final LoopTimer timer;
@@ -64,9 +70,10 @@ final class CallDispatcher {
   private final OpenCalls open = new OpenCalls();
   private final LastWrite lastWrite = new LastWrite();
 
-  // The times of the last result of a command, and of the last second attempt of one.
-  private long resultAt = System.nanoTime() - MOVING_NANOS;
-  private long copiedAt = resultAt;
+  private long sweepsSinceResult = STALLED_SWEEPS;
+
+  /** Time of the last second attempt of a command. */
+  private long copiedAt = System.nanoTime() - COPY_NANOS;
 
   /** Only a sweep ends a call whose other steps have lacked memory. */
   private final Runnable planSweep = MemoryRetry.runnable(this::sweepLater);
@@ -142,6 +149,7 @@ final class CallDispatcher {
 
   /** Ends the calls whose deadline has passed, wherever they wait, and helps the late ones. */
   void sweep(long now) {
+    sweepsSinceResult++;
     for (ClientCall<?> call : open.select(each -> isOver(each) || needsSecond(each, now))) {
       Attempt first = call.first;
       if (isOver(call)) {
@@ -181,9 +189,9 @@ final class CallDispatcher {
    */
   private boolean isInMovingQueue(Attempt first, long now) {
     return first.call instanceof CommandCall<?> command
-        && now - resultAt < MOVING_NANOS
+        && sweepsSinceResult < STALLED_SWEEPS
         && first.server.equals(sender.servers().current())
-        && (!session.isOldest(command) || now - copiedAt < MOVING_NANOS);
+        && (!session.isOldest(command) || now - copiedAt < COPY_NANOS);
   }
 
   private long maxWaitNanos(ClientCall<?> call) {
@@ -455,7 +463,7 @@ final class CallDispatcher {
     }
     if (call instanceof CommandCall<?> command) {
       lastWrite.onCompleted(response.term(), response.index());
-      resultAt = System.nanoTime();
+      sweepsSinceResult = 0;
       session.onResult(command);
     }
     end(call, ClientCall::succeed, response);
