@@ -38,7 +38,8 @@ class SlowClusterTest {
           caller.client.propose(1L).join();
           Thread.sleep(PAUSE.toMillis());
         }
-        assertThat(connections(caller) - before).isBetween(others.size(), 2 * others.size());
+        // The client asks one other server. After a slow start, it keeps even the first connection.
+        assertThat(connections(caller) - before).isBetween(1, 2 * others.size());
 
         cluster.storages.values().forEach(storage -> storage.delayWrites(0));
         Await.until(() -> others.stream().noneMatch(TcpProxy::isConnected));
