@@ -89,7 +89,8 @@ class GrayProcessesTest {
     List<ChildProcess> processes = new ArrayList<>();
     try {
       for (ContentionRow row : rows) {
-        ProcessBuilder command = jvm("-Xmx512m")
+        // A long garbage collection would pause all servers of a row beyond the election timeout.
+        ProcessBuilder command = jvm("-Xmx512m", "-Xmn8m")
             .running(ContentionRow.class, row)
             .redirectError(directory.resolve(row + ".log").toFile());
         ChildProcess process = ChildProcess.start(command, directory.resolve(row + ".txt"));
