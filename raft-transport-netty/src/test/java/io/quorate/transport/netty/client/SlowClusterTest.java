@@ -25,21 +25,15 @@ class SlowClusterTest {
   void slowDisksCauseNoChurnAndLeaveNoTrace() throws Exception {
     try (CounterCluster cluster = new CounterCluster()) {
       cluster.start();
-      try (ProxiedClient caller = new ProxiedClient(cluster)) {
+      try (ProxiedClient caller = clientOfTheLeaderAlone(cluster)) {
         List<TcpProxy> others = caller.proxies.subList(1, 3);
-        // A client leaves a server whose first answer is slow, as in a cold JVM.
-        Await.until(() -> {
-          caller.client.propose(1L).join();
-          return others.stream().noneMatch(TcpProxy::isConnected);
-        });
         int before = connections(caller);
         cluster.storages.values().forEach(storage -> storage.delayWrites(600));
         for (int i = 0; i < 5; i++) {
           caller.client.propose(1L).join();
           Thread.sleep(PAUSE.toMillis());
         }
-        // The client asks one other server. After a slow start, it keeps even the first connection.
-        assertThat(connections(caller) - before).isBetween(1, 2 * others.size());
+        assertThat(connections(caller) - before).isBetween(others.size(), 2 * others.size());
 
         cluster.storages.values().forEach(storage -> storage.delayWrites(0));
         Await.until(() -> others.stream().noneMatch(TcpProxy::isConnected));
@@ -48,6 +42,22 @@ class SlowClusterTest {
         }
       }
     }
+  }
+
+  /**
+   * Returns a client that has never asked another server. One whose first command was late, as in a
+   * cold JVM, remembers that and keeps its next connection from the start.
+   */
+  private static ProxiedClient clientOfTheLeaderAlone(CounterCluster cluster) throws IOException {
+    for (int attempt = 0; attempt < 20; attempt++) {
+      ProxiedClient caller = new ProxiedClient(cluster);
+      caller.client.propose(1L).join();
+      if (connections(caller) == 1) {
+        return caller;
+      }
+      caller.close();
+    }
+    throw new AssertionError("each new client connected more than once for its first command");
   }
 
   private static int connections(ProxiedClient caller) {
