@@ -123,7 +123,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- Surefire opens only the packages with tests, but JUnit and Netty also create objects from "fixtures". -->
-          <argLine>@{argLine} ${test.compiler} ${test.jvm} ${jdk.test.args} --add-exports ${core.exports} --add-exports ${core.api.exports}
+          <argLine>@{argLine} ${test.compiler} ${test.jvm} --enable-native-access=${native.modules} --add-exports ${core.exports} --add-exports ${core.api.exports}
             --add-opens io.quorate.transport.netty/io.quorate.transport.netty.fixtures=ALL-UNNAMED,io.netty.common</argLine>
           <systemPropertyVariables>
             <io.netty.leakDetection.level>paranoid</io.netty.leakDetection.level>
@@ -176,7 +176,7 @@
                 </goals>
                 <configuration>
                   <useModulePath>false</useModulePath>
-                  <argLine>${test.compiler} ${test.jvm} ${jdk.test.args}</argLine>
+                  <argLine>${test.compiler} ${test.jvm} --enable-native-access=${native.modules}</argLine>
                   <reportNameSuffix>oldest</reportNameSuffix>
                   <includes combine.self="override">
                     <include>*ContractTest</include>

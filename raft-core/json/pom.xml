@@ -93,7 +93,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- The tests store a java.sql.Timestamp, which is a subclass of Date. -->
-          <argLine>@{argLine} ${test.compiler} ${test.collector} ${test.jvm} ${jdk.test.args} --add-reads io.quorate.json=java.sql</argLine>
+          <argLine>@{argLine} ${test.compiler} ${test.collector} ${test.jvm} --enable-native-access=${native.modules} --add-reads io.quorate.json=java.sql</argLine>
         </configuration>
       </plugin>
     </plugins>

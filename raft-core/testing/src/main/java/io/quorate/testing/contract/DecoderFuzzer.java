@@ -75,7 +75,7 @@ public final class DecoderFuzzer {
     long nanosSeen = 0;
     while (worker.isAlive()) {
       worker.join(100);
-      long nanos = THREADS.getThreadCpuTime(worker.getId());
+      long nanos = THREADS.getThreadCpuTime(worker.threadId());
       if (seed != seedSeen) {
         seedSeen = seed;
         nanosSeen = nanos;
