@@ -138,6 +138,11 @@
       </dependency>
       <dependency>
         <groupId>io.quorate</groupId>
+        <artifactId>raft-rehearsal</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
         <artifactId>raft-testing</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -567,6 +572,7 @@
         </property>
       </activation>
       <modules>
+        <module>raft-core/rehearsal</module>
         <module>raft-core/testing</module>
         <module>raft-core/bom</module>
         <module>raft-core/micrometer</module>
@@ -914,6 +920,7 @@
       </activation>
       <modules>
         <module>raft-core/micrometer</module>
+        <module>raft-core/rehearsal</module>
         <module>raft-core/structures</module>
         <module>raft-transport-netty/cli</module>
       </modules>

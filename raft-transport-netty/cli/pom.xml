@@ -26,6 +26,10 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>raft-rehearsal</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>raft-structures</artifactId>
     </dependency>
     <!-- Optional, because a registry would change the metrics of a Spring application that embeds the tool. -->
