@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.worker;
 
+import io.quorate.concurrent.LibraryThread;
 import io.quorate.text.LogQueue;
 import org.jspecify.annotations.Nullable;
 
 /** A thread of a {@link WorkerPool}, and what code can ask about the thread on which it runs. */
-public final class WorkerThread extends Thread {
+public final class WorkerThread extends Thread implements LibraryThread {
   private final WorkerPool pool;
 
   /** Exists before the start, because a thread that its pool has counted must not lack memory. */
