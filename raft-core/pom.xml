@@ -38,7 +38,7 @@
         <artifactId>maven-javadoc-plugin</artifactId>
         <configuration>
           <!-- Only Quorate's own modules use these packages. -->
-          <excludePackageNames>io.quorate.client:io.quorate.concurrent:io.quorate.core:io.quorate.core.*:io.quorate.log.*:io.quorate.rehearsal.*:io.quorate.runtime:io.quorate.runtime.*:io.quorate.session:io.quorate.text:io.quorate.directory:io.quorate.http:io.quorate.repair</excludePackageNames>
+          <excludePackageNames>io.quorate.client:io.quorate.concurrent:io.quorate.core:io.quorate.core.*:io.quorate.log.*:io.quorate.runtime:io.quorate.runtime.*:io.quorate.session:io.quorate.text:io.quorate.directory:io.quorate.http:io.quorate.repair</excludePackageNames>
           <!-- The "Use" pages would show the internal types, although these have the tag @hidden. -->
           <use>false</use>
         </configuration>

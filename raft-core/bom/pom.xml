@@ -48,6 +48,11 @@
       </dependency>
       <dependency>
         <groupId>io.quorate</groupId>
+        <artifactId>raft-rehearsal</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
         <artifactId>raft-testing</artifactId>
         <version>${project.version}</version>
       </dependency>

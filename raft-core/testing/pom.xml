@@ -27,6 +27,11 @@
       <groupId>io.quorate</groupId>
       <artifactId>raft-core</artifactId>
     </dependency>
+    <!-- For the tests of applications. This module does not use it. -->
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>raft-rehearsal</artifactId>
+    </dependency>
     <!-- Only HistoryFile uses it. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

@@ -16,7 +16,6 @@ module io.quorate {
   exports io.quorate.memory;
   exports io.quorate.model;
   exports io.quorate.message;
-  exports io.quorate.rehearsal;
   exports io.quorate.snapshot;
   exports io.quorate.spi;
   exports io.quorate.transport;
@@ -34,15 +33,22 @@ module io.quorate {
   exports io.quorate.runtime to
       io.quorate.testing;
   exports io.quorate.runtime.apply to
+      io.quorate.rehearsal,
       io.quorate.testing;
   exports io.quorate.runtime.context to
       io.quorate.testing;
+  exports io.quorate.runtime.durable to
+      io.quorate.rehearsal;
+  exports io.quorate.runtime.feature to
+      io.quorate.rehearsal;
   exports io.quorate.runtime.hook to
       io.quorate.json,
+      io.quorate.rehearsal,
       io.quorate.sqlite,
       io.quorate.testing;
   exports io.quorate.runtime.snapshot to
-      quorate.cli;
+      quorate.cli,
+      io.quorate.rehearsal;
   exports io.quorate.runtime.start to
       quorate.cli,
       io.quorate.testing;
@@ -50,6 +56,7 @@ module io.quorate {
       io.quorate.testing;
   exports io.quorate.runtime.worker to
       io.quorate.json,
+      io.quorate.rehearsal,
       io.quorate.sqlite,
       io.quorate.testing;
   // RaftClient numbers its commands, and sends requests. The structures mark their urgent commands.
@@ -60,6 +67,7 @@ module io.quorate {
       io.quorate.transport.netty;
   exports io.quorate.session to
       quorate.cli,
+      io.quorate.rehearsal,
       io.quorate.testing,
       io.quorate.transport.netty;
   exports io.quorate.wire to
@@ -68,6 +76,7 @@ module io.quorate {
   exports io.quorate.concurrent to
       quorate.cli,
       io.quorate.json,
+      io.quorate.rehearsal,
       io.quorate.sqlite,
       io.quorate.storage.rocksdb,
       io.quorate.structures,
@@ -77,6 +86,7 @@ module io.quorate {
       quorate.cli,
       io.quorate.json,
       io.quorate.micrometer,
+      io.quorate.rehearsal,
       io.quorate.spring,
       io.quorate.sqlite,
       io.quorate.storage.rocksdb,
@@ -93,10 +103,12 @@ module io.quorate {
       io.quorate.transport.netty;
   exports io.quorate.model.internal to
       quorate.cli,
+      io.quorate.rehearsal,
       io.quorate.testing,
       io.quorate.transport.netty;
   exports io.quorate.spi.disk to
       quorate.cli,
+      io.quorate.rehearsal,
       io.quorate.spring,
       io.quorate.storage.rocksdb,
       io.quorate.transport.netty;

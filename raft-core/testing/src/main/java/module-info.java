@@ -9,6 +9,7 @@ import org.jspecify.annotations.NullMarked;
 @SuppressWarnings("module") // The module io.quorate.json is compiled after this one.
 module io.quorate.testing {
   requires transitive io.quorate;
+  requires transitive io.quorate.rehearsal;
   requires static com.fasterxml.jackson.core;
   requires jdk.management;
 

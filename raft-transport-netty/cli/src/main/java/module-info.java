@@ -6,6 +6,7 @@ import org.jspecify.annotations.NullMarked;
 module quorate.cli {
   requires com.fasterxml.jackson.core;
   requires info.picocli;
+  requires io.quorate.rehearsal;
   requires io.quorate.structures;
   requires io.quorate.transport.netty;
   requires jdk.unsupported;

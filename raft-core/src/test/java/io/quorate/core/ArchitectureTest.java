@@ -279,6 +279,16 @@ class ArchitectureTest {
   }
 
   @ParameterizedTest
+  @DisplayName("no package of the consensus jar may launch a process")
+  @ValueSource(strings = {"new ProcessBuilder(java).start()", "Runtime.getRuntime().exec(java)"})
+  void findsTheLaunchOfAProcess(String call) {
+    assertThat(SourceRules.violations("package io.quorate; class X { Object o = " + call + "; }"))
+        .singleElement()
+        .asString()
+        .contains("launches no JVM");
+  }
+
+  @ParameterizedTest
   @DisplayName("the check finds a package that uses a package above it")
   @ValueSource(
       strings = {

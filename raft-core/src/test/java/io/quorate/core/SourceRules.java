@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * and full names. It ignores comments and string literals. Each package needs a row in the table.
  */
 final class SourceRules {
-  /** A name that must not occur in the core, and the reason. */
+  /** A name that must not occur, and the reason. */
   private record Banned(Pattern name, String why) {}
 
   private static final String ROOT = "io.quorate";
@@ -56,19 +56,6 @@ final class SourceRules {
             "wire",
             "text"));
     OURS.put(
-        "rehearsal",
-        List.of(
-            "",
-            "backup",
-            "concurrent",
-            "log",
-            "model",
-            "runtime",
-            "session",
-            "snapshot",
-            "spi",
-            "text"));
-    OURS.put(
         "",
         List.of(
             "concurrent",
@@ -103,6 +90,9 @@ final class SourceRules {
       banned("(Set|Map)\\s*\\.\\s*(of|ofEntries|copyOf)", "its order differs between JVMs"),
       banned("toSet|toUnmodifiableSet|toMap|groupingBy|partitioningBy", "it creates a hash table"),
       banned("parallelStream|parallel", "the core has one thread"));
+
+  private static final Banned PROCESSES =
+      banned("ProcessBuilder|exec", "the consensus jar launches no JVM and no other process");
 
   // One pattern for comments and literals, because each of them can contain the start of another.
   private static final Pattern NO_CODE = Pattern.compile(
@@ -143,13 +133,15 @@ final class SourceRules {
         violations.add(name.group() + ": forbidden in package " + declaration.group(1));
       }
     }
+    List<Banned> allBanned = new ArrayList<>(List.of(PROCESSES));
     // Sessions are replicated state, so they must be as deterministic as the core.
     if (own.equals("core") || own.equals("session")) {
-      for (Banned banned : BANNED_IN_CORE) {
-        Matcher found = banned.name.matcher(code);
-        while (found.find()) {
-          violations.add(found.group() + ": " + banned.why);
-        }
+      allBanned.addAll(BANNED_IN_CORE);
+    }
+    for (Banned banned : allBanned) {
+      Matcher found = banned.name.matcher(code);
+      while (found.find()) {
+        violations.add(found.group() + ": " + banned.why);
       }
     }
     return List.copyOf(violations);

@@ -21,6 +21,7 @@ class InternalTest {
   private static final Path REPOSITORY = Path.of(System.getProperty("basedir", "."), "..");
   private static final List<String> MODULES = List.of(
       "raft-core",
+      "raft-core/rehearsal",
       "raft-core/testing",
       "raft-core/micrometer",
       "raft-core/json",

@@ -19,8 +19,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** Compiles and runs an application that is a module. */
 @Tag("slow")
 class ModulePathTest {
-  private static final String LIBRARIES =
-      Libraries.with("io.quorate.testing.TestCluster", "org.jspecify.annotations.Nullable");
+  private static final String LIBRARIES = Libraries.with(
+      "io.quorate.testing.TestCluster",
+      "io.quorate.rehearsal.Rehearsal",
+      "org.jspecify.annotations.Nullable");
 
   private static final String SHOP = """
       package shop;

@@ -12,12 +12,9 @@ import io.quorate.Recovery;
 import io.quorate.SnapshotPolicy;
 import io.quorate.StateMachine;
 import io.quorate.fixtures.Await;
-import io.quorate.fixtures.ClassLocation;
 import io.quorate.fixtures.Steady;
 import io.quorate.memory.MemoryNetwork;
 import io.quorate.model.NodeId;
-import io.quorate.rehearsal.Rehearsal;
-import io.quorate.rehearsal.Release;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -227,32 +224,5 @@ class DeepSnapshotTest {
     Depths restored = new Depths();
     builder(restored, A, "new").seeds(Map.of(A, "a")).start().close();
     assertThat(restored.numbers).containsExactly("1", Depths.DEEP);
-  }
-
-  @Test
-  @Tag("slow")
-  void aRehearsalRestoresIt() throws IOException {
-    rehearse(new Depths(), Depths.DEEP);
-  }
-
-  @Test
-  @Tag("slow")
-  void aRehearsalWritesTheSnapshotsThatAServerCanWrite() throws IOException {
-    rehearse(new Chain(), "5000");
-  }
-
-  private void rehearse(StateMachine<String, String> machine, String deep) throws IOException {
-    store(machine, deep);
-    try (var node = start(machine)) {
-      node.propose("1").join();
-    }
-    Release release = Release.of(
-            ClassLocation.of(getClass()), ClassLocation.of(RaftNode.class), ClassLocation.ofSlf4j())
-        .stateMachine(machine.getClass().getName())
-        .codec("Codec#utf8")
-        .jvmOptions("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx128m");
-
-    assertThat(Rehearsal.of(home.resolve("a")).run(release).requireSame().commands())
-        .isPositive();
   }
 }

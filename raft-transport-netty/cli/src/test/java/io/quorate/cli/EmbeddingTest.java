@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Test;
 class EmbeddingTest {
   /** The modules that the program needs. */
   private static final String MODULES = "quorate.cli|io.quorate|io.quorate.transport.netty"
-      + "|io.quorate.structures|com.fasterxml.jackson.core|info.picocli|org.slf4j|com.google.protobuf|io.netty.*";
+      + "|io.quorate.rehearsal|io.quorate.structures"
+      + "|com.fasterxml.jackson.core|info.picocli|org.slf4j|com.google.protobuf|io.netty.*";
 
   @Test
   void bringsNoSettingsForTheLogOfTheApplication() {
