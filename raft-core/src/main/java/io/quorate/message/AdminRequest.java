@@ -50,11 +50,6 @@ public record AdminRequest(
   public record Announce(Announcement announcement) implements Operation {}
 
   @Override
-  public <R> R dispatch(Handler<R> handler) {
-    return handler.onAdminRequest(this);
-  }
-
-  @Override
   public String toString() {
     return from + "→" + to + " AdminRequest t" + term + " " + operation;
   }

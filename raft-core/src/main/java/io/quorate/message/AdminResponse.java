@@ -63,11 +63,6 @@ public record AdminResponse(
   }
 
   @Override
-  public <R> R dispatch(Handler<R> handler) {
-    return handler.onAdminResponse(this);
-  }
-
-  @Override
   public String toString() {
     return from + "→" + to + " AdminResponse t" + term + " " + outcome;
   }

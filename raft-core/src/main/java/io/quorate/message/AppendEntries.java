@@ -80,11 +80,6 @@ public record AppendEntries(
   }
 
   @Override
-  public <R> R dispatch(Handler<R> handler) {
-    return handler.onAppendEntries(this);
-  }
-
-  @Override
   public String toString() {
     return from + "→" + to + " AppendEntries t" + term + " prev " + previous + " +" + entries.size()
         + " commit " + leaderCommit + (round == 0 ? "" : " round " + round)

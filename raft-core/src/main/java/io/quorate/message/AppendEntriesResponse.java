@@ -49,11 +49,6 @@ public record AppendEntriesResponse(
   public record Refused(EntryId previous, EntryId hint) implements Result {}
 
   @Override
-  public <R> R dispatch(Handler<R> handler) {
-    return handler.onAppendEntriesResponse(this);
-  }
-
-  @Override
   public String toString() {
     String text = from + "→" + to + " AppendEntriesResponse t" + term;
     if (result instanceof Refused refused) {

@@ -29,11 +29,6 @@ public record CopiedEntries(
   }
 
   @Override
-  public <R> R dispatch(Handler<R> handler) {
-    return handler.onCopiedEntries(this);
-  }
-
-  @Override
   public String toString() {
     return from + "→" + to + " CopiedEntries t" + term + " prev " + previous + " +"
         + entries.size();

@@ -15,11 +15,6 @@ public record CopyEntries(LogId log, NodeId from, NodeId to, long term, EntryId 
     implements Message {
 
   @Override
-  public <R> R dispatch(Handler<R> handler) {
-    return handler.onCopyEntries(this);
-  }
-
-  @Override
   public String toString() {
     return from + "→" + to + " CopyEntries t" + term + " after " + known;
   }

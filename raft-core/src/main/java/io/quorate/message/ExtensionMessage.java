@@ -27,11 +27,6 @@ public record ExtensionMessage(
   }
 
   @Override
-  public <R> R dispatch(Handler<R> handler) {
-    return handler.onExtension(this);
-  }
-
-  @Override
   public String toString() {
     return from + "→" + to + " Extension t" + term + " kind " + kind + " " + content;
   }

@@ -19,11 +19,6 @@ public record InstallSnapshot(
     implements Message {
 
   @Override
-  public <R> R dispatch(Handler<R> handler) {
-    return handler.onInstallSnapshot(this);
-  }
-
-  @Override
   public String toString() {
     return from + "→" + to + " InstallSnapshot t" + term + " " + snapshot.lastIncluded();
   }

@@ -17,11 +17,6 @@ public record InstallSnapshotResponse(
     implements Message {
 
   @Override
-  public <R> R dispatch(Handler<R> handler) {
-    return handler.onInstallSnapshotResponse(this);
-  }
-
-  @Override
   public String toString() {
     return from + "→" + to + " InstallSnapshotResponse t" + term
         + (matchIndex == 0 ? " refused" : " ok match " + matchIndex);

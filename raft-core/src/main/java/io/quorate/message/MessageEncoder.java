@@ -17,7 +17,7 @@ import io.quorate.wire.WireWriter;
  *   entry: term (8)  time (8)  kind (1)  size (4)  payload
  * </pre>
  */
-record MessageEncoder(WireWriter out) implements Message.Handler<WireWriter> {
+record MessageEncoder(WireWriter out) {
   static final int FORMAT = 1;
 
   static Bytes encode(Message message) {
@@ -27,7 +27,80 @@ record MessageEncoder(WireWriter out) implements Message.Handler<WireWriter> {
     out.putByte(FORMAT).putLong(message.group().value());
     out.putLong(fork.number()).putEntryId(fork.entry());
     out.putNode(message.from()).putNode(message.to()).putLong(message.term());
-    return message.dispatch(new MessageEncoder(out)).toBytes();
+    return new MessageEncoder(out).putComponents(message).toBytes();
+  }
+
+  private WireWriter putComponents(Message message) {
+    return switch (message) {
+      case PreVote request -> type(MessageType.PRE_VOTE).putEntryId(request.last());
+      case PreVoteResponse response ->
+        type(MessageType.PRE_VOTE_RESPONSE)
+            .putBoolean(response.granted())
+            .putLong(response.diskId())
+            .putLong(response.removedAt());
+      case RequestVote request ->
+        type(MessageType.REQUEST_VOTE).putEntryId(request.last()).putBoolean(request.transfer());
+      case RequestVoteResponse response ->
+        type(MessageType.REQUEST_VOTE_RESPONSE)
+            .putBoolean(response.granted())
+            .putLong(response.diskId())
+            .putLong(response.clockMillis());
+      case AppendEntries request ->
+        type(MessageType.APPEND_ENTRIES)
+            .putLong(request.session())
+            .putEntryId(request.previous())
+            .putList(request.entries(), this::putEntry)
+            .putLong(request.leaderCommit())
+            .putLong(request.round())
+            .putBoolean(request.silence());
+      case AppendEntriesResponse response -> put(response);
+      // Such a message says that the receiver has the content on its disk, which no sender knows.
+      case InstallSnapshot request ->
+        throw new IllegalArgumentException(request + " must be sent in chunks");
+      case InstallSnapshotResponse response ->
+        type(MessageType.INSTALL_SNAPSHOT_RESPONSE)
+            .putLong(response.session())
+            .putLong(response.matchIndex())
+            .putLong(response.diskId());
+      case SnapshotChunk chunk -> put(chunk);
+      case SnapshotChunkResponse response ->
+        type(MessageType.SNAPSHOT_CHUNK_RESPONSE)
+            .putLong(response.session())
+            .putEntryId(response.lastIncluded())
+            .putInt(response.checksum())
+            .putLong(response.received());
+      case TimeoutNow _ -> type(MessageType.TIMEOUT_NOW);
+      case ReadIndex request -> type(MessageType.READ_INDEX).putLong(request.request());
+      case ReadIndexResponse response ->
+        type(MessageType.READ_INDEX_RESPONSE).putLong(response.request()).putLong(response.index());
+      case CopyEntries request -> type(MessageType.COPY_ENTRIES).putEntryId(request.known());
+      case CopiedEntries answer ->
+        type(MessageType.COPIED_ENTRIES)
+            .putEntryId(answer.previous())
+            .putList(answer.entries(), this::putEntry);
+      case Propose request ->
+        type(MessageType.PROPOSE)
+            .putLong(request.request())
+            .putByte(request.kind().code())
+            .putList(request.commands(), out::putSized);
+      case ProposeResponse response -> put(response);
+      case SeedReport report ->
+        type(MessageType.SEED_REPORT)
+            .putLong(report.diskId())
+            .putSized(report.configuration().toBytes())
+            .putBoolean(report.isFormed());
+      case AdminRequest request ->
+        type(MessageType.ADMIN_REQUEST)
+            .putLong(request.request())
+            .putRest(request.operation().toBytes());
+      case AdminResponse response ->
+        type(MessageType.ADMIN_RESPONSE)
+            .putLong(response.request())
+            .putRest(response.outcome().toBytes());
+      case ServerHeartbeat heartbeat -> put(heartbeat);
+      case ExtensionMessage extension ->
+        type(MessageType.EXTENSION).putInt(extension.kind()).putSized(extension.content());
+    };
   }
 
   private WireWriter type(MessageType type) {
@@ -39,45 +112,7 @@ record MessageEncoder(WireWriter out) implements Message.Handler<WireWriter> {
     out.putByte(entry.kind().code()).putSized(entry.payload());
   }
 
-  @Override
-  public WireWriter onPreVote(PreVote request) {
-    return type(MessageType.PRE_VOTE).putEntryId(request.last());
-  }
-
-  @Override
-  public WireWriter onPreVoteResponse(PreVoteResponse response) {
-    return type(MessageType.PRE_VOTE_RESPONSE)
-        .putBoolean(response.granted())
-        .putLong(response.diskId())
-        .putLong(response.removedAt());
-  }
-
-  @Override
-  public WireWriter onRequestVote(RequestVote request) {
-    return type(MessageType.REQUEST_VOTE).putEntryId(request.last()).putBoolean(request.transfer());
-  }
-
-  @Override
-  public WireWriter onRequestVoteResponse(RequestVoteResponse response) {
-    return type(MessageType.REQUEST_VOTE_RESPONSE)
-        .putBoolean(response.granted())
-        .putLong(response.diskId())
-        .putLong(response.clockMillis());
-  }
-
-  @Override
-  public WireWriter onAppendEntries(AppendEntries request) {
-    return type(MessageType.APPEND_ENTRIES)
-        .putLong(request.session())
-        .putEntryId(request.previous())
-        .putList(request.entries(), this::putEntry)
-        .putLong(request.leaderCommit())
-        .putLong(request.round())
-        .putBoolean(request.silence());
-  }
-
-  @Override
-  public WireWriter onAppendEntriesResponse(AppendEntriesResponse response) {
+  private WireWriter put(AppendEntriesResponse response) {
     type(MessageType.APPEND_ENTRIES_RESPONSE).putLong(response.session()).putLong(response.round());
     if (response.result() instanceof Refused refused) {
       out.putBoolean(false).putEntryId(refused.previous()).putEntryId(refused.hint());
@@ -93,22 +128,7 @@ record MessageEncoder(WireWriter out) implements Message.Handler<WireWriter> {
     return out.putLong(report.digest().index()).putLong(report.digest().value());
   }
 
-  @Override
-  public WireWriter onInstallSnapshot(InstallSnapshot request) {
-    // Such a message says that the receiver has the content on its disk, which no sender can know.
-    throw new IllegalArgumentException(request + " must be sent in chunks");
-  }
-
-  @Override
-  public WireWriter onInstallSnapshotResponse(InstallSnapshotResponse response) {
-    return type(MessageType.INSTALL_SNAPSHOT_RESPONSE)
-        .putLong(response.session())
-        .putLong(response.matchIndex())
-        .putLong(response.diskId());
-  }
-
-  @Override
-  public WireWriter onSnapshotChunk(SnapshotChunk chunk) {
+  private WireWriter put(SnapshotChunk chunk) {
     SnapshotMetadata snapshot = chunk.install().snapshot();
     type(MessageType.SNAPSHOT_CHUNK).putLong(chunk.install().session());
     out.putEntryId(snapshot.lastIncluded()).putSized(snapshot.configuration().toBytes());
@@ -117,93 +137,18 @@ record MessageEncoder(WireWriter out) implements Message.Handler<WireWriter> {
     return out.putLong(chunk.offset()).putSized(chunk.bytes()).putBoolean(chunk.shared());
   }
 
-  @Override
-  public WireWriter onSnapshotChunkResponse(SnapshotChunkResponse response) {
-    return type(MessageType.SNAPSHOT_CHUNK_RESPONSE)
-        .putLong(response.session())
-        .putEntryId(response.lastIncluded())
-        .putInt(response.checksum())
-        .putLong(response.received());
-  }
-
-  @Override
-  public WireWriter onTimeoutNow(TimeoutNow request) {
-    return type(MessageType.TIMEOUT_NOW);
-  }
-
-  @Override
-  public WireWriter onReadIndex(ReadIndex request) {
-    return type(MessageType.READ_INDEX).putLong(request.request());
-  }
-
-  @Override
-  public WireWriter onReadIndexResponse(ReadIndexResponse response) {
-    return type(MessageType.READ_INDEX_RESPONSE)
-        .putLong(response.request())
-        .putLong(response.index());
-  }
-
-  @Override
-  public WireWriter onCopyEntries(CopyEntries request) {
-    return type(MessageType.COPY_ENTRIES).putEntryId(request.known());
-  }
-
-  @Override
-  public WireWriter onCopiedEntries(CopiedEntries answer) {
-    return type(MessageType.COPIED_ENTRIES)
-        .putEntryId(answer.previous())
-        .putList(answer.entries(), this::putEntry);
-  }
-
-  @Override
-  public WireWriter onPropose(Propose request) {
-    return type(MessageType.PROPOSE)
-        .putLong(request.request())
-        .putByte(request.kind().code())
-        .putList(request.commands(), out::putSized);
-  }
-
-  @Override
-  public WireWriter onProposeResponse(ProposeResponse response) {
+  private WireWriter put(ProposeResponse response) {
     // The result travels by its name, and an earlier release cannot decode a name that it lacks.
     return type(MessageType.PROPOSE_RESPONSE)
         .putLong(response.request())
         .putText(response.result().name());
   }
 
-  @Override
-  public WireWriter onSeedReport(SeedReport report) {
-    return type(MessageType.SEED_REPORT)
-        .putLong(report.diskId())
-        .putSized(report.configuration().toBytes())
-        .putBoolean(report.isFormed());
-  }
-
-  @Override
-  public WireWriter onAdminRequest(AdminRequest request) {
-    return type(MessageType.ADMIN_REQUEST)
-        .putLong(request.request())
-        .putRest(request.operation().toBytes());
-  }
-
-  @Override
-  public WireWriter onAdminResponse(AdminResponse response) {
-    return type(MessageType.ADMIN_RESPONSE)
-        .putLong(response.request())
-        .putRest(response.outcome().toBytes());
-  }
-
-  @Override
-  public WireWriter onServerHeartbeat(ServerHeartbeat heartbeat) {
+  private WireWriter put(ServerHeartbeat heartbeat) {
     type(MessageType.SERVER_HEARTBEAT).putLong(heartbeat.life());
     out.putList(
         heartbeat.changes(), each -> out.putLong(each.group().value()).putBoolean(each.runs()));
     out.putLong(heartbeat.lastChange()).putLong(heartbeat.heardChange());
     return out.putLong(heartbeat.spreadRequest()).putLong(heartbeat.clockMillis());
-  }
-
-  @Override
-  public WireWriter onExtension(ExtensionMessage message) {
-    return type(MessageType.EXTENSION).putInt(message.kind()).putSized(message.content());
   }
 }

@@ -16,11 +16,6 @@ public record PreVote(LogId log, NodeId from, NodeId to, long term, EntryId last
     implements Message {
 
   @Override
-  public <R> R dispatch(Handler<R> handler) {
-    return handler.onPreVote(this);
-  }
-
-  @Override
   public String toString() {
     return from + "→" + to + " PreVote t" + term + " last " + last;
   }

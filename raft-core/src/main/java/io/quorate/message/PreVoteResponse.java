@@ -19,11 +19,6 @@ public record PreVoteResponse(
     implements Message {
 
   @Override
-  public <R> R dispatch(Handler<R> handler) {
-    return handler.onPreVoteResponse(this);
-  }
-
-  @Override
   public String toString() {
     return from + "→" + to + " PreVoteResponse t" + term + (granted ? " ok" : " refused")
         + (removedAt == 0 ? "" : ", removed at " + removedAt);

@@ -58,11 +58,6 @@ public record Propose(
   }
 
   @Override
-  public <R> R dispatch(Handler<R> handler) {
-    return handler.onPropose(this);
-  }
-
-  @Override
   public String toString() {
     return from + "→" + to + " Propose t" + term + " #" + request + " +" + commands.size();
   }

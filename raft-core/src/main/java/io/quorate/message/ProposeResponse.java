@@ -24,11 +24,6 @@ public record ProposeResponse(
   }
 
   @Override
-  public <R> R dispatch(Handler<R> handler) {
-    return handler.onProposeResponse(this);
-  }
-
-  @Override
   public String toString() {
     return from + "→" + to + " ProposeResponse t" + term + " #" + request + " " + result;
   }

@@ -14,11 +14,6 @@ public record ReadIndex(LogId log, NodeId from, NodeId to, long term, long reque
     implements Message {
 
   @Override
-  public <R> R dispatch(Handler<R> handler) {
-    return handler.onReadIndex(this);
-  }
-
-  @Override
   public String toString() {
     return from + "→" + to + " ReadIndex t" + term + " #" + request;
   }

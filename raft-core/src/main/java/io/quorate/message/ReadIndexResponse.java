@@ -20,11 +20,6 @@ public record ReadIndexResponse(
   }
 
   @Override
-  public <R> R dispatch(Handler<R> handler) {
-    return handler.onReadIndexResponse(this);
-  }
-
-  @Override
   public String toString() {
     return from + "→" + to + " ReadIndexResponse t" + term + " #" + request
         + (isGranted() ? " index " + index : " refused");

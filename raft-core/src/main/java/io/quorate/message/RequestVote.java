@@ -17,11 +17,6 @@ public record RequestVote(
     implements Message {
 
   @Override
-  public <R> R dispatch(Handler<R> handler) {
-    return handler.onRequestVote(this);
-  }
-
-  @Override
   public String toString() {
     return from + "→" + to + " RequestVote t" + term + " last " + last
         + (transfer ? " transfer" : "");

@@ -23,11 +23,6 @@ public record RequestVoteResponse(
   }
 
   @Override
-  public <R> R dispatch(Handler<R> handler) {
-    return handler.onRequestVoteResponse(this);
-  }
-
-  @Override
   public String toString() {
     return from + "→" + to + " RequestVoteResponse t" + term + (granted ? " ok" : " refused");
   }

@@ -35,11 +35,6 @@ public record SeedReport(
   }
 
   @Override
-  public <R> R dispatch(Handler<R> handler) {
-    return handler.onSeedReport(this);
-  }
-
-  @Override
   public String toString() {
     return from + "→" + to + " SeedReport " + configuration + " " + configuration.cluster()
         + (isFormed ? " formed" : "");

@@ -58,11 +58,6 @@ public record ServerHeartbeat(
   }
 
   @Override
-  public <R> R dispatch(Handler<R> handler) {
-    return handler.onServerHeartbeat(this);
-  }
-
-  @Override
   public String toString() {
     return from + "→" + to + " ServerHeartbeat" + (changes.isEmpty() ? "" : " " + changes);
   }

@@ -50,11 +50,6 @@ public record SnapshotChunk(
   }
 
   @Override
-  public <R> R dispatch(Handler<R> handler) {
-    return handler.onSnapshotChunk(this);
-  }
-
-  @Override
   public String toString() {
     return install + " bytes " + offset + "+" + bytes.size() + " of " + size;
   }

@@ -27,11 +27,6 @@ public record SnapshotChunkResponse(
     implements Message {
 
   @Override
-  public <R> R dispatch(Handler<R> handler) {
-    return handler.onSnapshotChunkResponse(this);
-  }
-
-  @Override
   public String toString() {
     return from + "→" + to + " SnapshotChunkResponse t" + term + " " + lastIncluded + " has "
         + received;

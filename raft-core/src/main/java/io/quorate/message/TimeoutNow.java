@@ -11,11 +11,6 @@ import io.quorate.model.NodeId;
 public record TimeoutNow(LogId log, NodeId from, NodeId to, long term) implements Message {
 
   @Override
-  public <R> R dispatch(Handler<R> handler) {
-    return handler.onTimeoutNow(this);
-  }
-
-  @Override
   public String toString() {
     return from + "→" + to + " TimeoutNow t" + term;
   }

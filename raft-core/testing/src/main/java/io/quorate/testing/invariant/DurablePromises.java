@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * message leaves, the disk of its sender has the vote that the message grants, the candidacy or
  * leadership that it claims, and the entries that it acknowledges.
  */
-public final class DurablePromises implements Message.Handler<Optional<String>> {
+public final class DurablePromises {
   private final HardState disk;
   private final LogImage log;
   private final @Nullable LogImage leaderLog;
@@ -54,42 +54,43 @@ public final class DurablePromises implements Message.Handler<Optional<String>> 
 
   /** Checks that the disk backs everything that the message promises. */
   public void check(Message message) {
-    Optional<String> missing = message.dispatch(this);
+    Optional<String> missing = switch (message) {
+      case RequestVote request -> vote(request.term(), request.from());
+      case RequestVoteResponse response ->
+        response.granted()
+            ? vote(response.term(), response.to()).or(() -> disk(response.diskId()))
+            : Optional.empty();
+      case AppendEntries request -> vote(request.term(), request.from());
+      case AppendEntriesResponse response -> missingFor(response);
+      case InstallSnapshot request -> vote(request.term(), request.from());
+      case InstallSnapshotResponse response ->
+        response.matchIndex() == 0
+            ? Optional.empty()
+            : entries(response.term(), response.matchIndex(), response.diskId());
+      case TimeoutNow request -> vote(request.term(), request.from());
+      case Propose request -> missingFor(request);
+      case SeedReport report -> missingFor(report);
+      case PreVote _,
+          PreVoteResponse _,
+          SnapshotChunk _,
+          SnapshotChunkResponse _,
+          ReadIndex _,
+          ReadIndexResponse _,
+          CopyEntries _,
+          CopiedEntries _,
+          ProposeResponse _,
+          AdminRequest _,
+          AdminResponse _,
+          ServerHeartbeat _,
+          ExtensionMessage _ -> Optional.empty();
+    };
     if (missing.isPresent()) {
       throw new InvariantViolation(
           Property.DURABLE_PROMISES, message + " was sent, but " + missing.get());
     }
   }
 
-  @Override
-  public Optional<String> onPreVote(PreVote request) {
-    return Optional.empty();
-  }
-
-  @Override
-  public Optional<String> onPreVoteResponse(PreVoteResponse response) {
-    return Optional.empty();
-  }
-
-  @Override
-  public Optional<String> onRequestVote(RequestVote request) {
-    return vote(request.term(), request.from());
-  }
-
-  @Override
-  public Optional<String> onRequestVoteResponse(RequestVoteResponse response) {
-    return response.granted()
-        ? vote(response.term(), response.to()).or(() -> disk(response.diskId()))
-        : Optional.empty();
-  }
-
-  @Override
-  public Optional<String> onAppendEntries(AppendEntries request) {
-    return vote(request.term(), request.from());
-  }
-
-  @Override
-  public Optional<String> onAppendEntriesResponse(AppendEntriesResponse response) {
+  private Optional<String> missingFor(AppendEntriesResponse response) {
     if (!(response.result() instanceof AppendEntriesResponse.Accepted accepted)) {
       return Optional.empty();
     }
@@ -121,68 +122,14 @@ public final class DurablePromises implements Message.Handler<Optional<String>> 
     return disk(diskId);
   }
 
-  @Override
-  public Optional<String> onInstallSnapshot(InstallSnapshot request) {
-    return vote(request.term(), request.from());
-  }
-
-  @Override
-  public Optional<String> onInstallSnapshotResponse(InstallSnapshotResponse response) {
-    return response.matchIndex() == 0
-        ? Optional.empty()
-        : entries(response.term(), response.matchIndex(), response.diskId());
-  }
-
-  @Override
-  public Optional<String> onSnapshotChunk(SnapshotChunk chunk) {
-    return Optional.empty();
-  }
-
-  @Override
-  public Optional<String> onSnapshotChunkResponse(SnapshotChunkResponse response) {
-    return Optional.empty();
-  }
-
-  @Override
-  public Optional<String> onTimeoutNow(TimeoutNow request) {
-    return vote(request.term(), request.from());
-  }
-
-  @Override
-  public Optional<String> onReadIndex(ReadIndex request) {
-    return Optional.empty();
-  }
-
-  @Override
-  public Optional<String> onReadIndexResponse(ReadIndexResponse response) {
-    return Optional.empty();
-  }
-
-  @Override
-  public Optional<String> onCopyEntries(CopyEntries request) {
-    return Optional.empty();
-  }
-
-  @Override
-  public Optional<String> onCopiedEntries(CopiedEntries answer) {
-    return Optional.empty();
-  }
-
-  @Override
-  public Optional<String> onPropose(Propose request) {
+  private Optional<String> missingFor(Propose request) {
     // The simulation has no wire, which would drop such a message.
     return request.request() < 0 || request.request() > Message.MAX_COUNT
         ? Optional.of("no transport has to carry its number")
         : Optional.empty();
   }
 
-  @Override
-  public Optional<String> onProposeResponse(ProposeResponse response) {
-    return Optional.empty();
-  }
-
-  @Override
-  public Optional<String> onSeedReport(SeedReport report) {
+  private Optional<String> missingFor(SeedReport report) {
     ClusterConfiguration first = report.configuration();
     // One write may contain a first configuration and then another cluster, which makes it void.
     boolean isVoid = disk.cluster().isKnown() && !disk.cluster().equals(first.cluster());
@@ -191,26 +138,6 @@ public final class DurablePromises implements Message.Handler<Optional<String>> 
         || isVoid
         || first.cluster().compareTo(log.configuration().cluster()) <= 0;
     return isOnDisk ? disk(report.diskId()) : Optional.of("the disk has " + log.configuration());
-  }
-
-  @Override
-  public Optional<String> onAdminRequest(AdminRequest request) {
-    return Optional.empty();
-  }
-
-  @Override
-  public Optional<String> onAdminResponse(AdminResponse response) {
-    return Optional.empty();
-  }
-
-  @Override
-  public Optional<String> onServerHeartbeat(ServerHeartbeat heartbeat) {
-    return Optional.empty();
-  }
-
-  @Override
-  public Optional<String> onExtension(ExtensionMessage message) {
-    return Optional.empty();
   }
 
   /** Returns what is wrong if the message names another disk than that of its sender. */

@@ -62,8 +62,7 @@ import io.quorate.transport.netty.proto.VoteResponseContent;
  * encode a new field of these messages too, or {@link MergedMessages#sizeOf} must return 0 for a
  * message that uses the field.
  */
-public record HeaderWriter(MessageHeader.Builder header)
-    implements Message.Handler<MessageHeader.Builder> {
+public record HeaderWriter(MessageHeader.Builder header) {
 
   /**
    * Returns the header of a message.
@@ -80,54 +79,88 @@ public record HeaderWriter(MessageHeader.Builder header)
           .setIndex(fork.entry().index())
           .setTerm(fork.entry().term()));
     }
-    return message.dispatch(new HeaderWriter(header)).build();
+    return new HeaderWriter(header).setContent(message).build();
   }
 
-  @Override
-  public MessageHeader.Builder onPreVote(PreVote request) {
-    return header.setPreVote(PreVoteContent.newBuilder()
-        .setLastIndex(request.last().index())
-        .setLastTerm(request.last().term()));
+  private MessageHeader.Builder setContent(Message message) {
+    return switch (message) {
+      case PreVote request ->
+        header.setPreVote(PreVoteContent.newBuilder()
+            .setLastIndex(request.last().index())
+            .setLastTerm(request.last().term()));
+      case PreVoteResponse response ->
+        header.setPreVoteResponse(VoteResponseContent.newBuilder()
+            .setGranted(response.granted())
+            .setDiskId(response.diskId())
+            .setRemovedAt(response.removedAt()));
+      case RequestVote request ->
+        header.setRequestVote(RequestVoteContent.newBuilder()
+            .setLastIndex(request.last().index())
+            .setLastTerm(request.last().term())
+            .setTransfer(request.transfer()));
+      case RequestVoteResponse response ->
+        header.setRequestVoteResponse(VoteResponseContent.newBuilder()
+            .setGranted(response.granted())
+            .setDiskId(response.diskId())
+            .setClockMillis(response.clockMillis()));
+      case AppendEntries request ->
+        header.setAppendEntries(AppendEntriesContent.newBuilder()
+            .setSession(request.session())
+            .setPreviousIndex(request.previous().index())
+            .setPreviousTerm(request.previous().term())
+            .setLeaderCommit(request.leaderCommit())
+            .setRound(request.round())
+            .setSilence(request.silence())
+            .setEntryCount(request.entries().size()));
+      case AppendEntriesResponse response -> set(response);
+      // Such a message says that the receiver has the content on its disk, which no sender knows.
+      case InstallSnapshot request ->
+        throw new IllegalArgumentException(request + " must be sent in chunks");
+      case InstallSnapshotResponse response ->
+        header.setInstallSnapshotResponse(InstallSnapshotResponseContent.newBuilder()
+            .setSession(response.session())
+            .setMatchIndex(response.matchIndex())
+            .setDiskId(response.diskId()));
+      case SnapshotChunk chunk -> set(chunk);
+      case SnapshotChunkResponse response -> set(response);
+      case TimeoutNow _ -> header.setTimeoutNow(TimeoutNowContent.getDefaultInstance());
+      case ReadIndex request ->
+        header.setReadIndex(ReadIndexContent.newBuilder().setRequest(request.request()));
+      case ReadIndexResponse response -> set(response);
+      case Propose request ->
+        header.setPropose(ProposeContent.newBuilder()
+            .setRequest(request.request())
+            .setCommandCount(request.commands().size()));
+      case ProposeResponse response ->
+        header.setProposeResponse(ProposeResponseContent.newBuilder()
+            .setRequest(response.request())
+            .setAppended(response.result() == ProposeResponse.Result.APPENDED)
+            .setOverloaded(response.result() == ProposeResponse.Result.OVERLOADED));
+      case CopyEntries request ->
+        header.setCopyEntries(CopyEntriesContent.newBuilder()
+            .setKnownIndex(request.known().index())
+            .setKnownTerm(request.known().term()));
+      case CopiedEntries answer ->
+        header.setCopiedEntries(CopiedEntriesContent.newBuilder()
+            .setPreviousIndex(answer.previous().index())
+            .setPreviousTerm(answer.previous().term())
+            .setEntryCount(answer.entries().size()));
+      case SeedReport report ->
+        header.setSeedReport(SeedReportContent.newBuilder()
+            .setDiskId(report.diskId())
+            .setConfiguration(configuration(report.configuration()))
+            .setFormed(report.isFormed()));
+      case AdminRequest request ->
+        header.setAdminRequest(AdminRequestContent.newBuilder().setRequest(request.request()));
+      case AdminResponse response ->
+        header.setAdminResponse(AdminResponseContent.newBuilder().setRequest(response.request()));
+      case ExtensionMessage extension ->
+        header.setExtension(ExtensionContent.newBuilder().setKind(extension.kind()));
+      case ServerHeartbeat heartbeat -> set(heartbeat);
+    };
   }
 
-  @Override
-  public MessageHeader.Builder onPreVoteResponse(PreVoteResponse response) {
-    return header.setPreVoteResponse(VoteResponseContent.newBuilder()
-        .setGranted(response.granted())
-        .setDiskId(response.diskId())
-        .setRemovedAt(response.removedAt()));
-  }
-
-  @Override
-  public MessageHeader.Builder onRequestVote(RequestVote request) {
-    return header.setRequestVote(RequestVoteContent.newBuilder()
-        .setLastIndex(request.last().index())
-        .setLastTerm(request.last().term())
-        .setTransfer(request.transfer()));
-  }
-
-  @Override
-  public MessageHeader.Builder onRequestVoteResponse(RequestVoteResponse response) {
-    return header.setRequestVoteResponse(VoteResponseContent.newBuilder()
-        .setGranted(response.granted())
-        .setDiskId(response.diskId())
-        .setClockMillis(response.clockMillis()));
-  }
-
-  @Override
-  public MessageHeader.Builder onAppendEntries(AppendEntries request) {
-    return header.setAppendEntries(AppendEntriesContent.newBuilder()
-        .setSession(request.session())
-        .setPreviousIndex(request.previous().index())
-        .setPreviousTerm(request.previous().term())
-        .setLeaderCommit(request.leaderCommit())
-        .setRound(request.round())
-        .setSilence(request.silence())
-        .setEntryCount(request.entries().size()));
-  }
-
-  @Override
-  public MessageHeader.Builder onAppendEntriesResponse(AppendEntriesResponse response) {
+  private MessageHeader.Builder set(AppendEntriesResponse response) {
     FollowerReport report = response.report();
     AppendEntriesResponseContent.Builder content = AppendEntriesResponseContent.newBuilder()
         .setSession(response.session())
@@ -157,23 +190,7 @@ public record HeaderWriter(MessageHeader.Builder header)
     return header.setAppendEntriesResponse(content);
   }
 
-  @Override
-  public MessageHeader.Builder onInstallSnapshot(InstallSnapshot request) {
-    // Such a message says that the receiver has the content on its disk, which the sender cannot
-    // know.
-    throw new IllegalArgumentException(request + " must be sent in chunks");
-  }
-
-  @Override
-  public MessageHeader.Builder onInstallSnapshotResponse(InstallSnapshotResponse response) {
-    return header.setInstallSnapshotResponse(InstallSnapshotResponseContent.newBuilder()
-        .setSession(response.session())
-        .setMatchIndex(response.matchIndex())
-        .setDiskId(response.diskId()));
-  }
-
-  @Override
-  public MessageHeader.Builder onSnapshotChunk(SnapshotChunk chunk) {
+  private MessageHeader.Builder set(SnapshotChunk chunk) {
     SnapshotMetadata snapshot = chunk.install().snapshot();
     return header.setSnapshotChunk(SnapshotChunkContent.newBuilder()
         .setSession(chunk.install().session())
@@ -189,8 +206,7 @@ public record HeaderWriter(MessageHeader.Builder header)
         .setTime(snapshot.time()));
   }
 
-  @Override
-  public MessageHeader.Builder onSnapshotChunkResponse(SnapshotChunkResponse response) {
+  private MessageHeader.Builder set(SnapshotChunkResponse response) {
     SnapshotChunkResponseContent.Builder content = SnapshotChunkResponseContent.newBuilder()
         .setSession(response.session())
         .setLastIncludedIndex(response.lastIncluded().index())
@@ -202,18 +218,7 @@ public record HeaderWriter(MessageHeader.Builder header)
     return header.setSnapshotChunkResponse(content);
   }
 
-  @Override
-  public MessageHeader.Builder onTimeoutNow(TimeoutNow request) {
-    return header.setTimeoutNow(TimeoutNowContent.getDefaultInstance());
-  }
-
-  @Override
-  public MessageHeader.Builder onReadIndex(ReadIndex request) {
-    return header.setReadIndex(ReadIndexContent.newBuilder().setRequest(request.request()));
-  }
-
-  @Override
-  public MessageHeader.Builder onReadIndexResponse(ReadIndexResponse response) {
+  private MessageHeader.Builder set(ReadIndexResponse response) {
     ReadIndexResponseContent.Builder content =
         ReadIndexResponseContent.newBuilder().setRequest(response.request());
     if (response.isGranted()) {
@@ -222,66 +227,11 @@ public record HeaderWriter(MessageHeader.Builder header)
     return header.setReadIndexResponse(content);
   }
 
-  @Override
-  public MessageHeader.Builder onPropose(Propose request) {
-    return header.setPropose(ProposeContent.newBuilder()
-        .setRequest(request.request())
-        .setCommandCount(request.commands().size()));
-  }
-
-  @Override
-  public MessageHeader.Builder onProposeResponse(ProposeResponse response) {
-    return header.setProposeResponse(ProposeResponseContent.newBuilder()
-        .setRequest(response.request())
-        .setAppended(response.result() == ProposeResponse.Result.APPENDED)
-        .setOverloaded(response.result() == ProposeResponse.Result.OVERLOADED));
-  }
-
-  @Override
-  public MessageHeader.Builder onCopyEntries(CopyEntries request) {
-    return header.setCopyEntries(CopyEntriesContent.newBuilder()
-        .setKnownIndex(request.known().index())
-        .setKnownTerm(request.known().term()));
-  }
-
-  @Override
-  public MessageHeader.Builder onCopiedEntries(CopiedEntries answer) {
-    return header.setCopiedEntries(CopiedEntriesContent.newBuilder()
-        .setPreviousIndex(answer.previous().index())
-        .setPreviousTerm(answer.previous().term())
-        .setEntryCount(answer.entries().size()));
-  }
-
-  @Override
-  public MessageHeader.Builder onSeedReport(SeedReport report) {
-    return header.setSeedReport(SeedReportContent.newBuilder()
-        .setDiskId(report.diskId())
-        .setConfiguration(configuration(report.configuration()))
-        .setFormed(report.isFormed()));
-  }
-
   private static ByteString configuration(ClusterConfiguration configuration) {
     return UnsafeByteOperations.unsafeWrap(configuration.toBytes().asByteBuffer());
   }
 
-  @Override
-  public MessageHeader.Builder onAdminRequest(AdminRequest request) {
-    return header.setAdminRequest(AdminRequestContent.newBuilder().setRequest(request.request()));
-  }
-
-  @Override
-  public MessageHeader.Builder onAdminResponse(AdminResponse response) {
-    return header.setAdminResponse(
-        AdminResponseContent.newBuilder().setRequest(response.request()));
-  }
-
-  @Override
-  public MessageHeader.Builder onExtension(ExtensionMessage message) {
-    return header.setExtension(ExtensionContent.newBuilder().setKind(message.kind()));
-  }
-
-  @Override
-  public MessageHeader.Builder onServerHeartbeat(ServerHeartbeat heartbeat) {
+  private MessageHeader.Builder set(ServerHeartbeat heartbeat) {
     ServerHeartbeatContent.Builder content = ServerHeartbeatContent.newBuilder()
         .setLife(heartbeat.life())
         .setLastChange(heartbeat.lastChange())
