@@ -178,101 +178,86 @@ public final class RaftCore {
   }
 
   private void take(Input input) {
-    if (input instanceof Input.Received received) {
-      receiving.receive(received.message());
-    } else if (input instanceof Input.Proposals proposals) {
-      leaderLog.onProposals(proposals.proposals());
-    } else if (input instanceof Input.Persisted persisted) {
-      onPersisted(persisted.sequence());
-    } else if (input instanceof Input.Applied applied) {
-      applying.onApplied(applied.index());
-    } else if (input instanceof Input.ReadsQueued queued) {
-      // A restore may take any time, and reports no progress.
-      state.applyStall.onReadsQueued(state.now, queued.areWaiting() && !applying.isRestoring());
-    } else if (input instanceof Input.ThreadAwaited awaited) {
-      state.applyStall.onThreadAwaited(state.now, awaited.nanos());
-      backlogCheck.onThreadAwaited(awaited.nanos());
-    } else if (input instanceof Input.RequestsWaiting waiting) {
-      waitCheck.meter.onRequests(waiting);
-    } else if (input instanceof Input.Digested digested) {
-      digests.onOwn(digested.digest());
-    } else if (input instanceof Input.ClockRead clock) {
-      state.clocks.onOwnClock(clock.millis(), state.now);
-    } else if (input instanceof Input.DiskFull disk) {
-      fullDisks.onOwnDisk(disk.full());
-    } else if (input instanceof Input.Coalescing wish) {
-      coalescing.onWanted(wish.isWanted());
-    } else if (input instanceof Input.MemoryLimit limit) {
-      state.log.limitMemory(limit.bytes(), state.persistence.durableIndex(), settledIndex());
-    } else if (input instanceof Input.ApplyFailed failed) {
-      agreement.onFailed(failed.index(), failed.reason());
-      answers.reportFailure();
-    } else if (input instanceof Input.TimePassed) {
-      onTime();
-    } else if (input instanceof Input.Reads reads) {
-      reading.onReads(reads);
-    } else if (input instanceof Input.Change change) {
-      membership.onChange(change.request());
-    } else if (input instanceof Input.Transfer request) {
-      quiescence.beforeTransfer();
-      transfer.onRequest(request.request());
-    } else if (input instanceof Input.Force force) {
-      forkForcing.onForce(force.request());
-    } else if (input instanceof Input.Decide decide) {
-      decisions.onRequest(decide.request());
-    } else if (input instanceof Input.SnapshotCreated created) {
-      snapshots.onCreated(created.snapshot(), created.isLight());
-    } else if (input instanceof Input.SnapshotKept kept) {
-      snapshots.onKept(kept.snapshot());
-    } else if (input instanceof Input.SnapshotReleased released) {
-      snapshots.onReleased(released.index());
-    } else if (input instanceof Input.Compact compact) {
-      snapshots.onCompact(compact.upTo());
-    } else if (input instanceof Input.SnapshotFailed failed) {
-      acknowledgements.onSnapshotFailed(failed.to(), failed.session());
-    } else if (input instanceof Input.SnapshotWaived waived) {
-      acknowledgements.onSnapshotWaived(waived.follower());
-    } else if (input instanceof Input.SnapshotProgress progress) {
-      acknowledgements.onSnapshotProgress(progress);
-    } else if (input instanceof Input.Restored restored) {
-      applying.onRestored(restored.index());
-      digests.onRestored();
-    } else if (input instanceof Input.ClusterTold told) {
-      formation.beforeClusterTold(told.cluster());
-      details.onClusterTold(told.cluster());
-    } else if (input instanceof Input.Announced announced) {
-      details.onAnnounced(announced);
-    } else if (input instanceof Input.MembersLost lost) {
-      if (quiescence.onMembersLost(lost.members())) {
-        election.onForgetLeader(state.role.leader());
+    switch (input) {
+      case Input.Received received -> receiving.receive(received.message());
+      case Input.Proposals proposals -> leaderLog.onProposals(proposals.proposals());
+      case Input.Persisted persisted -> onPersisted(persisted.sequence());
+      case Input.Applied applied -> applying.onApplied(applied.index());
+      case Input.ReadsQueued queued ->
+        // A restore may take any time, and reports no progress.
+        state.applyStall.onReadsQueued(state.now, queued.areWaiting() && !applying.isRestoring());
+      case Input.ThreadAwaited awaited -> {
+        state.applyStall.onThreadAwaited(state.now, awaited.nanos());
+        backlogCheck.onThreadAwaited(awaited.nanos());
+      }
+      case Input.RequestsWaiting waiting -> waitCheck.meter.onRequests(waiting);
+      case Input.Digested digested -> digests.onOwn(digested.digest());
+      case Input.ClockRead clock -> state.clocks.onOwnClock(clock.millis(), state.now);
+      case Input.DiskFull disk -> fullDisks.onOwnDisk(disk.full());
+      case Input.Coalescing wish -> coalescing.onWanted(wish.isWanted());
+      case Input.MemoryLimit limit ->
+        state.log.limitMemory(limit.bytes(), state.persistence.durableIndex(), settledIndex());
+      case Input.ApplyFailed failed -> {
+        agreement.onFailed(failed.index(), failed.reason());
+        answers.reportFailure();
+      }
+      case Input.TimePassed _ -> onTime();
+      case Input.Reads reads -> reading.onReads(reads);
+      case Input.Change change -> membership.onChange(change.request());
+      case Input.Transfer request -> {
+        quiescence.beforeTransfer();
+        transfer.onRequest(request.request());
+      }
+      case Input.Force force -> forkForcing.onForce(force.request());
+      case Input.Decide decide -> decisions.onRequest(decide.request());
+      case Input.SnapshotCreated created ->
+        snapshots.onCreated(created.snapshot(), created.isLight());
+      case Input.SnapshotKept kept -> snapshots.onKept(kept.snapshot());
+      case Input.SnapshotReleased released -> snapshots.onReleased(released.index());
+      case Input.Compact compact -> snapshots.onCompact(compact.upTo());
+      case Input.SnapshotFailed failed ->
+        acknowledgements.onSnapshotFailed(failed.to(), failed.session());
+      case Input.SnapshotWaived waived -> acknowledgements.onSnapshotWaived(waived.follower());
+      case Input.SnapshotProgress progress -> acknowledgements.onSnapshotProgress(progress);
+      case Input.Restored restored -> {
+        applying.onRestored(restored.index());
+        digests.onRestored();
+      }
+      case Input.ClusterTold told -> {
+        formation.beforeClusterTold(told.cluster());
+        details.onClusterTold(told.cluster());
+      }
+      case Input.Announced announced -> details.onAnnounced(announced);
+      case Input.MembersLost lost -> {
+        if (quiescence.onMembersLost(lost.members())) {
+          election.onForgetLeader(state.role.leader());
+          voting.onLeaderGone();
+        }
+      }
+      case Input.ForgetLeader forget -> {
+        state.onProcessEnded(forget.leader());
+        election.onForgetLeader(forget.leader());
         voting.onLeaderGone();
       }
-    } else if (input instanceof Input.ForgetLeader forget) {
-      state.onProcessEnded(forget.leader());
-      election.onForgetLeader(forget.leader());
-      voting.onLeaderGone();
-    } else if (input instanceof Input.BytesArriving arriving) {
-      slowLinkRules.onArriving(arriving.from());
-    } else if (input instanceof Input.BytesDelivered delivered) {
-      slowLinkRules.onDelivered(delivered.to());
-    } else if (input instanceof Input.EntriesLoaded loaded) {
-      entryFetcher.onLoaded(loaded.request(), loaded.entries());
-    } else if (input instanceof Input.EntriesMissing missing) {
-      if (entryFetcher.onMissing(missing.request())) {
-        stop(new StopReason(missing.reason()));
+      case Input.BytesArriving arriving -> slowLinkRules.onArriving(arriving.from());
+      case Input.BytesDelivered delivered -> slowLinkRules.onDelivered(delivered.to());
+      case Input.EntriesLoaded loaded -> entryFetcher.onLoaded(loaded.request(), loaded.entries());
+      case Input.EntriesMissing missing -> {
+        if (entryFetcher.onMissing(missing.request())) {
+          stop(new StopReason(missing.reason()));
+        }
       }
-    } else if (input instanceof Input.ElectionTimeout) {
-      if (!formation.defersElection()) {
-        election.campaign();
+      case Input.ElectionTimeout _ -> {
+        if (!formation.defersElection()) {
+          election.campaign();
+        }
       }
-    } else if (input instanceof Input.StepDown) {
-      if (state.role instanceof Leader) {
-        state.stepDown("it was told to");
+      case Input.StepDown _ -> {
+        if (state.role instanceof Leader) {
+          state.stepDown("it was told to");
+        }
       }
-    } else if (input instanceof Input.Failed failed) {
-      stop(failed.reason());
-    } else {
-      throw new IllegalArgumentException("no part of the core handles " + input);
+      case Input.Failed failed -> stop(failed.reason());
     }
   }
 

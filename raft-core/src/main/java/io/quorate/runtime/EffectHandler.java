@@ -109,101 +109,92 @@ final class EffectHandler<C, R> {
   }
 
   void carryOut(Effect effect) {
-    if (effect instanceof Effect.Send send) {
-      sender.send(send.messages());
-    } else if (effect instanceof Effect.Persist persist) {
-      persist(persist);
-    } else if (effect instanceof Effect.Apply apply) {
-      apply(apply);
-    } else if (effect instanceof Effect.Restore restore) {
-      restore(restore.snapshot());
-    } else if (effect instanceof Effect.KeepSnapshot keep) {
-      parts.snapshots.compaction().onSnapshot(keep.snapshot());
-    } else if (effect instanceof Effect.SendSnapshot send) {
-      parts.snapshots.transfers().post(new SnapshotTransfers.Send(send.message()));
-    } else if (effect instanceof Effect.CancelSnapshot cancel) {
-      parts.snapshots.transfers().post(new SnapshotTransfers.Cancel(cancel.to()));
-    } else if (effect instanceof Effect.ConfigurationChanged changed) {
-      sender.update(coreHandle.id(), coreHandle.view());
-      coreHandle.onConfiguration(changed.configuration());
-      parts.announcer.onChange();
-      observer.on(new NodeEvent.ConfigurationChanged(changed.configuration()));
-      parts.rules.onConfiguration(changed.configuration());
-    } else if (effect instanceof Effect.ClusterKnown) {
-      sender.update(coreHandle.id(), coreHandle.view());
-      logIdentity();
-    } else if (effect instanceof Effect.ClusterAwaited awaited) {
-      logWaiting("waiting for the cluster: " + awaited.reason());
-    } else if (effect instanceof Effect.ChangeProgressed progressed) {
-      parts.admin.progressed(progressed);
-    } else if (effect instanceof Effect.ChangeEnded ended) {
-      parts.admin.ended(ended);
-    } else if (effect instanceof Effect.TransferEnded ended) {
-      parts.admin.ended(ended);
-    } else if (effect instanceof Effect.ForceEnded ended) {
-      parts.admin.ended((PendingForce) ended.request(), ended.failure());
-    } else if (effect instanceof Effect.DecisionEnded ended) {
-      parts.admin.ended((PendingDecision) ended.request(), ended.failure());
-    } else if (effect instanceof Effect.CommandFailed failed) {
-      applier.post(new ApplyWorker.CommandFailed(failed.index()));
-    } else if (effect instanceof Effect.SnapshotAwaited) {
-      applier.post(new ApplyWorker.SnapshotAwaited());
-    } else if (effect instanceof Effect.SnapshotNeeded needed) {
-      applier.post(new ApplierTask.SnapshotNeeded(needed.need()));
-    } else if (effect instanceof Effect.ApplyStalled stalled) {
-      long running = Math.max(stalled.index(), parts.apply.stateIndex());
-      observer.on(new NodeEvent.ApplyStalled(running, stalled.successor()));
-    } else if (effect instanceof Effect.Removed) {
-      observer.on(new NodeEvent.Removed());
-    } else if (effect instanceof Effect.DiskLost lost) {
-      observer.on(new NodeEvent.DiskLost(lost.member()));
-    } else if (effect instanceof Effect.StateDiffers differs) {
-      observer.on(new NodeEvent.StateDiffers(differs.follower(), differs.difference()));
-    } else if (effect instanceof Effect.DivergenceChanged changed) {
-      parts.digests.writer().onDivergenceChanged();
-      logDivergence(changed.reason());
-    } else if (effect instanceof Effect.SendCheck check) {
-      if (parts.server.waits.admits(check.message(), parts.node.workers().nanoTime())) {
-        sender.send(List.of(check.message()));
+    switch (effect) {
+      case Effect.Send send -> sender.send(send.messages());
+      case Effect.Persist persist -> persist(persist);
+      case Effect.Apply apply -> apply(apply);
+      case Effect.Restore restore -> restore(restore.snapshot());
+      case Effect.KeepSnapshot keep -> parts.snapshots.compaction().onSnapshot(keep.snapshot());
+      case Effect.SendSnapshot send ->
+        parts.snapshots.transfers().post(new SnapshotTransfers.Send(send.message()));
+      case Effect.CancelSnapshot cancel ->
+        parts.snapshots.transfers().post(new SnapshotTransfers.Cancel(cancel.to()));
+      case Effect.ConfigurationChanged changed -> {
+        sender.update(coreHandle.id(), coreHandle.view());
+        coreHandle.onConfiguration(changed.configuration());
+        parts.announcer.onChange();
+        observer.on(new NodeEvent.ConfigurationChanged(changed.configuration()));
+        parts.rules.onConfiguration(changed.configuration());
       }
-    } else if (effect instanceof Effect.MessageIgnored ignored) {
-      ignoredMessages.log(end -> LOG.warn(
-          "{}: ignored a message from {}: {}{}",
-          ignored.message().to(),
-          ignored.message().from(),
-          ignored.reason(),
-          end));
-    } else if (effect instanceof Effect.ForkFollowed followed) {
-      onForkFollowed(followed);
-    } else if (effect instanceof Effect.SteppedDown stepped) {
-      observer.on(new NodeEvent.SteppedDown(stepped.term(), stepped.reason()));
-    } else if (effect instanceof Effect.LoadEntries load) {
-      parts.memory.onLoad();
-      parts.server.log.loader().post(new EntryLoader.ForCore(coreHandle, load));
-    } else if (effect instanceof Effect.ProposalsAppended appended) {
-      parts.proposals.onAppended(appended);
-    } else if (effect instanceof Effect.Forward forward) {
-      parts.proposals.onForward(forward);
-    } else if (effect instanceof Effect.ProposalsRefused refused) {
-      parts.proposals.onRefused(refused);
-    } else if (effect instanceof Effect.ProposalsUnknown) {
-      return; // The log will show what the next leaders do with these proposals.
-    } else if (effect instanceof Effect.ReadsReady ready) {
-      parts.reads.onReady(ready);
-    } else if (effect instanceof Effect.ReadsFailed failed) {
-      parts.reads.onFailed(failed);
-    } else if (effect instanceof Effect.RoleChanged changed) {
-      if (changed.role() == RaftRole.LEADER) {
-        parts.proposals.ofFollowers().onLeading(changed.term());
+      case Effect.ClusterKnown _ -> {
+        sender.update(coreHandle.id(), coreHandle.view());
+        logIdentity();
       }
-      parts.announcer.onChange();
-      observer.on(new NodeEvent.RoleChanged(changed.role(), changed.term(), changed.leader()));
-      logIdentity(); // After a restart, no effect tells the secret.
-    } else if (effect instanceof Effect.Stopped stopped) {
-      fail(stopped.reason());
-      parts.apply.logFailure();
-    } else {
-      throw new IllegalStateException("unhandled effect: " + effect);
+      case Effect.ClusterAwaited awaited ->
+        logWaiting("waiting for the cluster: " + awaited.reason());
+      case Effect.ChangeProgressed progressed -> parts.admin.progressed(progressed);
+      case Effect.ChangeEnded ended -> parts.admin.ended(ended);
+      case Effect.TransferEnded ended -> parts.admin.ended(ended);
+      case Effect.ForceEnded ended ->
+        parts.admin.ended((PendingForce) ended.request(), ended.failure());
+      case Effect.DecisionEnded ended ->
+        parts.admin.ended((PendingDecision) ended.request(), ended.failure());
+      case Effect.CommandFailed failed ->
+        applier.post(new ApplyWorker.CommandFailed(failed.index()));
+      case Effect.SnapshotAwaited _ -> applier.post(new ApplyWorker.SnapshotAwaited());
+      case Effect.SnapshotNeeded needed ->
+        applier.post(new ApplierTask.SnapshotNeeded(needed.need()));
+      case Effect.ApplyStalled stalled -> {
+        long running = Math.max(stalled.index(), parts.apply.stateIndex());
+        observer.on(new NodeEvent.ApplyStalled(running, stalled.successor()));
+      }
+      case Effect.Removed _ -> observer.on(new NodeEvent.Removed());
+      case Effect.DiskLost lost -> observer.on(new NodeEvent.DiskLost(lost.member()));
+      case Effect.StateDiffers differs ->
+        observer.on(new NodeEvent.StateDiffers(differs.follower(), differs.difference()));
+      case Effect.DivergenceChanged changed -> {
+        parts.digests.writer().onDivergenceChanged();
+        logDivergence(changed.reason());
+      }
+      case Effect.SendCheck check -> {
+        if (parts.server.waits.admits(check.message(), parts.node.workers().nanoTime())) {
+          sender.send(List.of(check.message()));
+        }
+      }
+      case Effect.MessageIgnored ignored ->
+        ignoredMessages.log(end -> LOG.warn(
+            "{}: ignored a message from {}: {}{}",
+            ignored.message().to(),
+            ignored.message().from(),
+            ignored.reason(),
+            end));
+      case Effect.ForkFollowed followed -> onForkFollowed(followed);
+      case Effect.SteppedDown stepped ->
+        observer.on(new NodeEvent.SteppedDown(stepped.term(), stepped.reason()));
+      case Effect.LoadEntries load -> {
+        parts.memory.onLoad();
+        parts.server.log.loader().post(new EntryLoader.ForCore(coreHandle, load));
+      }
+      case Effect.ProposalsAppended appended -> parts.proposals.onAppended(appended);
+      case Effect.Forward forward -> parts.proposals.onForward(forward);
+      case Effect.ProposalsRefused refused -> parts.proposals.onRefused(refused);
+      case Effect.ProposalsUnknown _ -> {
+        return; // The log will show what the next leaders do with these proposals.
+      }
+      case Effect.ReadsReady ready -> parts.reads.onReady(ready);
+      case Effect.ReadsFailed failed -> parts.reads.onFailed(failed);
+      case Effect.RoleChanged changed -> {
+        if (changed.role() == RaftRole.LEADER) {
+          parts.proposals.ofFollowers().onLeading(changed.term());
+        }
+        parts.announcer.onChange();
+        observer.on(new NodeEvent.RoleChanged(changed.role(), changed.term(), changed.leader()));
+        logIdentity(); // After a restart, no effect tells the secret.
+      }
+      case Effect.Stopped stopped -> {
+        fail(stopped.reason());
+        parts.apply.logFailure();
+      }
     }
   }
 

@@ -109,26 +109,26 @@ public final class HeartbeatExchange implements Workers.Handler<HeartbeatExchang
   public long handle(List<Task> tasks) {
     long now = workers.nanoTime();
     for (Task task : tasks) {
-      if (task instanceof Heard heard) {
-        onHeartbeat(heard.heartbeat, now);
-      } else if (task instanceof Ended ended) {
-        HeartbeatPeer heartbeatPeer = neighbours.get(ended.server);
-        if (heartbeatPeer != null) {
-          lose(heartbeatPeer);
+      switch (task) {
+        case Heard heard -> onHeartbeat(heard.heartbeat, now);
+        case Ended ended -> {
+          HeartbeatPeer heartbeatPeer = neighbours.get(ended.server);
+          if (heartbeatPeer != null) {
+            lose(heartbeatPeer);
+          }
         }
-      } else if (task instanceof Members members) {
-        onMembers(members, now);
-      } else if (task instanceof Stopped stopped) {
-        joining.remove(stopped.group);
-        neighbours.values().forEach(heartbeatPeer -> heartbeatPeer.stopGroup(stopped.group));
-      } else if (task instanceof Spread spread) {
-        ownRequests++;
-        long request = life + ownRequests;
-        follow(
-            spread.rule == SpreadRule.BY_PRIORITY ? WireSentinels.byPriority(request) : request,
-            now);
-      } else {
-        throw new IllegalStateException("unhandled task: " + task);
+        case Members members -> onMembers(members, now);
+        case Stopped stopped -> {
+          joining.remove(stopped.group);
+          neighbours.values().forEach(heartbeatPeer -> heartbeatPeer.stopGroup(stopped.group));
+        }
+        case Spread spread -> {
+          ownRequests++;
+          long request = life + ownRequests;
+          follow(
+              spread.rule == SpreadRule.BY_PRIORITY ? WireSentinels.byPriority(request) : request,
+              now);
+        }
       }
     }
     if (neighbours.isEmpty()) {

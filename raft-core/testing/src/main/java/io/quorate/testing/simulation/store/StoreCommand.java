@@ -24,16 +24,12 @@ public record StoreCommand(int key, Action action) {
 
   private static Bytes encode(StoreCommand command) {
     ByteBuffer buffer = ByteBuffer.allocate(BYTES);
-    if (command.action instanceof Action.Write write) {
-      put(buffer, 1, command.key, write.value(), NOTHING);
-    } else if (command.action instanceof Action.CompareAndSet cas) {
-      put(buffer, 2, command.key, cas.next(), cas.expected());
-    } else if (command.action instanceof Action.Append append) {
-      put(buffer, 3, command.key, append.value(), NOTHING);
-    } else if (command.action instanceof Action.Add add) {
-      put(buffer, 4, command.key, add.delta(), NOTHING);
-    } else {
-      throw new IllegalArgumentException("a store cannot do " + command.action);
+    switch (command.action) {
+      case Action.Write write -> put(buffer, 1, command.key, write.value(), NOTHING);
+      case Action.CompareAndSet cas -> put(buffer, 2, command.key, cas.next(), cas.expected());
+      case Action.Append append -> put(buffer, 3, command.key, append.value(), NOTHING);
+      case Action.Add add -> put(buffer, 4, command.key, add.delta(), NOTHING);
+      default -> throw new IllegalArgumentException("a store cannot do " + command.action);
     }
     return Bytes.wrap(buffer.array());
   }

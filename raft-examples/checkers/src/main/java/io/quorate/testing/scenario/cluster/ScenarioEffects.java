@@ -32,47 +32,48 @@ final class ScenarioEffects {
    * @param moment the driver's moment, from which late work counts its delay
    */
   void perform(Node node, Effect effect, long moment) {
-    if (effect instanceof Effect.Send send) {
-      send(node, send.messages());
-    } else if (effect instanceof Effect.SendCheck check) {
-      cluster.network().send(check.message(), null);
-    } else if (effect instanceof Effect.Persist persist) {
-      persist(node, persist, moment);
-    } else if (effect instanceof Effect.Apply apply) {
-      node.applies().add(new MachineWork.Apply(apply.entries(), false), moment);
-    } else if (effect instanceof Effect.CommandFailed) {
-      // The failed command is the first one that waits. The state machine continues behind it.
-      MachineWork.Apply rest = (MachineWork.Apply) node.applies().take();
-      node.applies().block(new MachineWork.Apply(rest.entries(), true));
-      node.applies().unblock();
-    } else if (effect instanceof Effect.SnapshotNeeded) {
-      // No snapshot can end between a failed command and its outcome. The core asks again later.
-      if (node.stateMetadata() != null) {
-        node.replies().addLast(() -> takeSnapshot(node));
+    switch (effect) {
+      case Effect.Send send -> send(node, send.messages());
+      case Effect.SendCheck check -> cluster.network().send(check.message(), null);
+      case Effect.Persist persist -> persist(node, persist, moment);
+      case Effect.Apply apply ->
+        node.applies().add(new MachineWork.Apply(apply.entries(), false), moment);
+      case Effect.CommandFailed _ -> {
+        // The failed command is the first one that waits. The state machine continues behind it.
+        MachineWork.Apply rest = (MachineWork.Apply) node.applies().take();
+        node.applies().block(new MachineWork.Apply(rest.entries(), true));
+        node.applies().unblock();
       }
-    } else if (effect instanceof Effect.Restore restore) {
-      // The snapshot contains all entries that wait to be applied.
-      node.applies().clear();
-      node.applies().add(new MachineWork.Restore(stored(node, restore)), moment);
-    } else if (effect instanceof Effect.LoadEntries load) {
-      node.replies()
-          .addLast(() -> new Input.EntriesLoaded(load.request(), node.disk().load(load)));
-    } else if (effect instanceof Effect.KeepSnapshot keep) {
-      Snapshot kept = node.received(keep.snapshot().lastIncluded());
-      node.disk().keep(kept);
-      if (node.setup().config().witness) {
-        node.machine().restore(kept); // The newest snapshot takes the place of the state.
+      case Effect.SnapshotNeeded _ -> {
+        // No snapshot can end between a failed command and its outcome. The core asks again later.
+        if (node.stateMetadata() != null) {
+          node.replies().addLast(() -> takeSnapshot(node));
+        }
       }
-      node.replies().addLast(() -> new Input.SnapshotCreated(keep.snapshot()));
-    } else if (effect instanceof Effect.SendSnapshot snapshot) {
-      sendSnapshot(node, snapshot.message());
-    } else if (effect instanceof Effect.CancelSnapshot cancel) {
-      cluster.network().cancelSnapshots(node.id(), cancel.to());
-    } else if (effect instanceof Effect.Stopped) {
-      node.stop();
-      cluster.network().crashed(node.id());
-    } else {
-      node.requests().answer(node, effect);
+      case Effect.Restore restore -> {
+        // The snapshot contains all entries that wait to be applied.
+        node.applies().clear();
+        node.applies().add(new MachineWork.Restore(stored(node, restore)), moment);
+      }
+      case Effect.LoadEntries load ->
+        node.replies()
+            .addLast(() -> new Input.EntriesLoaded(load.request(), node.disk().load(load)));
+      case Effect.KeepSnapshot keep -> {
+        Snapshot kept = node.received(keep.snapshot().lastIncluded());
+        node.disk().keep(kept);
+        if (node.setup().config().witness) {
+          node.machine().restore(kept); // The newest snapshot takes the place of the state.
+        }
+        node.replies().addLast(() -> new Input.SnapshotCreated(keep.snapshot()));
+      }
+      case Effect.SendSnapshot snapshot -> sendSnapshot(node, snapshot.message());
+      case Effect.CancelSnapshot cancel ->
+        cluster.network().cancelSnapshots(node.id(), cancel.to());
+      case Effect.Stopped _ -> {
+        node.stop();
+        cluster.network().crashed(node.id());
+      }
+      default -> node.requests().answer(node, effect);
     }
   }
 
