@@ -4,6 +4,8 @@ package io.quorate.core;
 import io.quorate.core.Role.Follower;
 import io.quorate.core.api.Effect;
 import io.quorate.core.log.ProtocolViolation;
+import io.quorate.message.AdminRequest;
+import io.quorate.message.AdminResponse;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.AppendEntriesResponse.Refused;
@@ -15,11 +17,16 @@ import io.quorate.message.InstallSnapshotResponse;
 import io.quorate.message.Message;
 import io.quorate.message.PreVote;
 import io.quorate.message.PreVoteResponse;
+import io.quorate.message.Propose;
+import io.quorate.message.ProposeResponse;
 import io.quorate.message.ReadIndex;
 import io.quorate.message.ReadIndexResponse;
 import io.quorate.message.RequestVote;
 import io.quorate.message.RequestVoteResponse;
 import io.quorate.message.SeedReport;
+import io.quorate.message.ServerHeartbeat;
+import io.quorate.message.SnapshotChunk;
+import io.quorate.message.SnapshotChunkResponse;
 import io.quorate.message.TimeoutNow;
 import io.quorate.message.extension.BacklogMessage;
 import io.quorate.message.extension.PatienceMessage;
@@ -187,34 +194,42 @@ record Receiving(
   }
 
   private void receiveOfCurrentTerm(Message message, long askingDisk) {
-    if (message instanceof AppendEntries request) {
-      appending.onAppendEntries(request);
-      waitCheck.onAppendEntries(request);
-    } else if (message instanceof AppendEntriesResponse response) {
-      noteClock(response, response.report().clockMillis(), response.result() instanceof Refused);
-      acknowledgements.onAppendEntriesResponse(response);
-    } else if (message instanceof RequestVote request) {
-      voting.onRequestVote(request);
-    } else if (message instanceof RequestVoteResponse response) {
-      noteClock(response, response.clockMillis(), !response.granted());
-      election.onRequestVoteResponse(response);
-    } else if (message instanceof InstallSnapshot request) {
-      snapshots.onInstallSnapshot(request);
-    } else if (message instanceof InstallSnapshotResponse response) {
-      acknowledgements.onInstallSnapshotResponse(response);
-    } else if (message instanceof ReadIndex request) {
-      reading.onReadIndex(request, askingDisk);
-    } else if (message instanceof ReadIndexResponse response) {
-      reading.onReadIndexResponse(response);
-    } else if (message instanceof CopyEntries request) {
-      relaySource.onCopyEntries(request);
-    } else if (message instanceof CopiedEntries answer) {
-      appending.onCopiedEntries(answer);
-    } else if (message instanceof TimeoutNow request) {
-      election.onTimeoutNow(request);
-    } else if (!WaitMessage.isReplacement(message)) {
-      // The driver assembles the chunks of a snapshot, and passes on the whole snapshot.
-      throw new IllegalArgumentException("no part of the core handles " + message);
+    switch (message) {
+      case AppendEntries request -> {
+        appending.onAppendEntries(request);
+        waitCheck.onAppendEntries(request);
+      }
+      case AppendEntriesResponse response -> {
+        noteClock(response, response.report().clockMillis(), response.result() instanceof Refused);
+        acknowledgements.onAppendEntriesResponse(response);
+      }
+      case RequestVote request -> voting.onRequestVote(request);
+      case RequestVoteResponse response -> {
+        noteClock(response, response.clockMillis(), !response.granted());
+        election.onRequestVoteResponse(response);
+      }
+      case InstallSnapshot request -> snapshots.onInstallSnapshot(request);
+      case InstallSnapshotResponse response -> acknowledgements.onInstallSnapshotResponse(response);
+      case ReadIndex request -> reading.onReadIndex(request, askingDisk);
+      case ReadIndexResponse response -> reading.onReadIndexResponse(response);
+      case CopyEntries request -> relaySource.onCopyEntries(request);
+      case CopiedEntries answer -> appending.onCopiedEntries(answer);
+      case TimeoutNow request -> election.onTimeoutNow(request);
+      case ExtensionMessage signal when WaitMessage.isReplacement(signal) -> {}
+      // Pre-votes and the reports of seeds are handled whatever their term is. The driver keeps the
+      // other messages, and assembles the chunks of a snapshot.
+      case PreVote _,
+          PreVoteResponse _,
+          SeedReport _,
+          SnapshotChunk _,
+          SnapshotChunkResponse _,
+          Propose _,
+          ProposeResponse _,
+          AdminRequest _,
+          AdminResponse _,
+          ServerHeartbeat _,
+          ExtensionMessage _ ->
+        throw new IllegalArgumentException("no part of the core handles " + message);
     }
   }
 

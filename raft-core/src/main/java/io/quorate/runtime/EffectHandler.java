@@ -179,7 +179,7 @@ final class EffectHandler<C, R> {
       case Effect.Forward forward -> parts.proposals.onForward(forward);
       case Effect.ProposalsRefused refused -> parts.proposals.onRefused(refused);
       case Effect.ProposalsUnknown _ -> {
-        return; // The log will show what the next leaders do with these proposals.
+        // The log will show what the next leaders do with these proposals.
       }
       case Effect.ReadsReady ready -> parts.reads.onReady(ready);
       case Effect.ReadsFailed failed -> parts.reads.onFailed(failed);

@@ -132,25 +132,27 @@ final class CheckedServer {
    */
   void handle(ServerEvent event, boolean late) {
     boolean held = late || !writes.isEmpty();
-    if (event instanceof ServerEvent.Receive received) {
-      feed(new Input.Received(received.message()));
-    } else if (event instanceof ServerEvent.Timeout) {
-      feed(new Input.ElectionTimeout());
-    } else if (event instanceof ServerEvent.Heartbeat) {
-      clock += options.heartbeatInterval();
-      feed(new Input.TimePassed());
-    } else if (event instanceof ServerEvent.Propose proposed) {
-      feed(new Input.Proposals(List.of(new Command(Bytes.utf8(proposed.command())))));
-    } else if (event instanceof ServerEvent.Read read) {
-      observations.add(new Observation.ReadBegun(read.number()));
-      draw = (long) read.number() << 8;
-      feed(new Input.Reads(List.of(read)));
-      draw = 0;
-    } else if (event instanceof ServerEvent.Change asked) {
-      feed(new Input.Change(new Request(asked.change())));
-    } else if (event instanceof ServerEvent.WriteEnds) {
-      completeWrite();
-      held = late || !writes.isEmpty();
+    switch (event) {
+      case ServerEvent.Receive received -> feed(new Input.Received(received.message()));
+      case ServerEvent.Timeout _ -> feed(new Input.ElectionTimeout());
+      case ServerEvent.Heartbeat _ -> {
+        clock += options.heartbeatInterval();
+        feed(new Input.TimePassed());
+      }
+      case ServerEvent.Propose proposed ->
+        feed(new Input.Proposals(List.of(new Command(Bytes.utf8(proposed.command())))));
+      case ServerEvent.Read read -> {
+        observations.add(new Observation.ReadBegun(read.number()));
+        draw = (long) read.number() << 8;
+        feed(new Input.Reads(List.of(read)));
+        draw = 0;
+      }
+      case ServerEvent.Change asked -> feed(new Input.Change(new Request(asked.change())));
+      case ServerEvent.WriteEnds _ -> {
+        completeWrite();
+        held = late || !writes.isEmpty();
+      }
+      case ServerEvent.Restart _ -> {}
     }
     settle(held);
   }
@@ -218,29 +220,31 @@ final class CheckedServer {
   }
 
   private void perform(Effect effect) {
-    if (effect instanceof Effect.Send send) {
-      send(send.messages());
-    } else if (effect instanceof Effect.Persist persist) {
-      writes.addLast(persist);
-      wroteAt = clock;
-      memory.write(persist.base(), persist.truncateFrom(), persist.entries());
-      for (LogEntry entry : persist.entries()) {
-        long before = entry.index() - 1;
-        observations.add(
-            new Observation.Appended(id, new EntryId(before, memory.termAt(before)), entry));
+    switch (effect) {
+      case Effect.Send send -> send(send.messages());
+      case Effect.Persist persist -> {
+        writes.addLast(persist);
+        wroteAt = clock;
+        memory.write(persist.base(), persist.truncateFrom(), persist.entries());
+        for (LogEntry entry : persist.entries()) {
+          long before = entry.index() - 1;
+          observations.add(
+              new Observation.Appended(id, new EntryId(before, memory.termAt(before)), entry));
+        }
       }
-    } else if (effect instanceof Effect.Apply apply) {
-      applies.addAll(apply.entries());
-    } else if (effect instanceof Effect.ReadsReady ready) {
-      for (ReadRequest read : ready.reads()) {
-        confirmedReads.put(((ServerEvent.Read) read).number(), ready.index());
+      case Effect.Apply apply -> applies.addAll(apply.entries());
+      case Effect.ReadsReady ready -> {
+        for (ReadRequest read : ready.reads()) {
+          confirmedReads.put(((ServerEvent.Read) read).number(), ready.index());
+        }
       }
-    } else if (effect instanceof Effect.LoadEntries load) {
-      replies.addLast(new Input.EntriesLoaded(
-          load.request(), log.entries().subList((int) load.from() - 1, (int) load.through())));
-    } else if (effect instanceof Effect.SendSnapshot || effect instanceof Effect.Restore) {
-      throw new IllegalStateException(
-          "the model has no snapshots, but the core returned " + effect);
+      case Effect.LoadEntries load ->
+        replies.addLast(new Input.EntriesLoaded(
+            load.request(), log.entries().subList((int) load.from() - 1, (int) load.through())));
+      case Effect.SendSnapshot _, Effect.Restore _ ->
+        throw new IllegalStateException(
+            "the model has no snapshots, but the core returned " + effect);
+      default -> {}
     }
   }
 

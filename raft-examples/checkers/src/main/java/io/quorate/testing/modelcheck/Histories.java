@@ -119,17 +119,15 @@ final class Histories {
     private final long[] floors = new long[SearchBounds.MOST + 1];
 
     void remember(Fact fact) {
-      if (fact instanceof Led led) {
-        elections.elected(led.node, led.term);
-      } else if (fact instanceof Committed committed) {
-        completeness.committed(ANOTHER, committed.entry, committed.term);
-        freshness.acknowledged(committed.entry.index());
-      } else if (fact instanceof Begun begun) {
-        floors[begun.read] = begun.floor;
-      } else if (fact instanceof Existed existed) {
-        matching.appended(ANOTHER, existed.previous, existed.entry);
-      } else if (fact instanceof Applied applied) {
-        applying.applied(ANOTHER, applied.entry);
+      switch (fact) {
+        case Led led -> elections.elected(led.node, led.term);
+        case Committed committed -> {
+          completeness.committed(ANOTHER, committed.entry, committed.term);
+          freshness.acknowledged(committed.entry.index());
+        }
+        case Begun begun -> floors[begun.read] = begun.floor;
+        case Existed existed -> matching.appended(ANOTHER, existed.previous, existed.entry);
+        case Applied applied -> applying.applied(ANOTHER, applied.entry);
       }
     }
 

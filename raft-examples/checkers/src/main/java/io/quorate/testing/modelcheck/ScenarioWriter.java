@@ -100,28 +100,28 @@ final class ScenarioWriter {
 
   private void event(ServerState server, ServerEvent event, boolean late) {
     String node = server.id().value();
-    if (event instanceof ServerEvent.WriteEnds) {
-      boolean last = server.writes() == 1 && !late;
-      lines.add("disk " + node + (last ? " auto" : " release count=1"));
-      return;
+    if (!(event instanceof ServerEvent.WriteEnds)) {
+      hold(node, late);
     }
-    hold(node, late);
-    if (event instanceof ServerEvent.Timeout) {
-      lines.add("timeout " + node);
-    } else if (event instanceof ServerEvent.Heartbeat) {
-      lines.add("advance " + node + " 1ms");
-    } else if (event instanceof ServerEvent.Propose proposed) {
-      lines.add("propose " + node + " \"" + proposed.command() + "\"");
-    } else if (event instanceof ServerEvent.Read read) {
-      lines.add("read " + node + " r" + read.number());
-    } else if (event instanceof ServerEvent.Change asked) {
-      lines.add("change " + node + words(asked.change()));
-    } else if (event instanceof ServerEvent.Restart) {
-      if (server.writes() > 0) {
-        lines.add("crash " + node);
-        lines.add("disk " + node + " auto");
+    switch (event) {
+      case ServerEvent.Timeout _ -> lines.add("timeout " + node);
+      case ServerEvent.Heartbeat _ -> lines.add("advance " + node + " 1ms");
+      case ServerEvent.Propose proposed ->
+        lines.add("propose " + node + " \"" + proposed.command() + "\"");
+      case ServerEvent.Read read -> lines.add("read " + node + " r" + read.number());
+      case ServerEvent.Change asked -> lines.add("change " + node + words(asked.change()));
+      case ServerEvent.Restart _ -> {
+        if (server.writes() > 0) {
+          lines.add("crash " + node);
+          lines.add("disk " + node + " auto");
+        }
+        lines.add("restart " + node);
       }
-      lines.add("restart " + node);
+      case ServerEvent.WriteEnds _ -> {
+        boolean last = server.writes() == 1 && !late;
+        lines.add("disk " + node + (last ? " auto" : " release count=1"));
+      }
+      case ServerEvent.Receive _ -> {} // A delivery is a transition of its own kind.
     }
   }
 
@@ -186,17 +186,16 @@ final class ScenarioWriter {
   }
 
   private static String detail(Message message) {
-    if (message instanceof AppendEntries append) {
-      return append.entries().isEmpty() ? " entries=no" : " index=" + append.lastIndex();
-    } else if (message instanceof AppendEntriesResponse response) {
-      return response.result() instanceof Accepted accepted
-          ? " match=" + accepted.matchIndex()
-          : " refused";
-    } else if (message instanceof RequestVoteResponse response) {
-      return response.granted() ? " ok" : " refused";
-    } else if (message instanceof PreVoteResponse response) {
-      return response.granted() ? " ok" : " refused";
-    }
-    return "";
+    return switch (message) {
+      case AppendEntries append ->
+        append.entries().isEmpty() ? " entries=no" : " index=" + append.lastIndex();
+      case AppendEntriesResponse response ->
+        response.result() instanceof Accepted accepted
+            ? " match=" + accepted.matchIndex()
+            : " refused";
+      case RequestVoteResponse response -> response.granted() ? " ok" : " refused";
+      case PreVoteResponse response -> response.granted() ? " ok" : " refused";
+      default -> "";
+    };
   }
 }

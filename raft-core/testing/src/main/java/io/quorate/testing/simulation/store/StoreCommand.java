@@ -29,7 +29,8 @@ public record StoreCommand(int key, Action action) {
       case Action.CompareAndSet cas -> put(buffer, 2, command.key, cas.next(), cas.expected());
       case Action.Append append -> put(buffer, 3, command.key, append.value(), NOTHING);
       case Action.Add add -> put(buffer, 4, command.key, add.delta(), NOTHING);
-      default -> throw new IllegalArgumentException("a store cannot do " + command.action);
+      case Action.Read _ ->
+        throw new IllegalArgumentException("a store cannot do " + command.action);
     }
     return Bytes.wrap(buffer.array());
   }

@@ -47,60 +47,121 @@ final class Faults<C, R, S extends StateMachine<C, R>> {
 
   /** Injects a fault. Returns false if it makes no sense now. */
   boolean inject(Action.Fault fault) {
-    if (fault instanceof Action.Mend) {
-      network.mend();
-      delays.mended();
-      return true;
-    }
-    if (fault instanceof Action.Weather weather) {
-      delays.weather(TimeUnit.MICROSECONDS.toNanos(weather.maxMicros()));
-      network.weather(
-          weather.loss(),
-          weather.duplicate(),
-          weather.reorder(),
-          TimeUnit.MICROSECONDS.toNanos(weather.maxMicros()));
-      return true;
-    }
-    if (fault instanceof Action.RestartAll) {
-      boolean restarted = false;
-      for (Server<C, R, S> server : List.copyOf(servers.all())) {
-        restarted |= restart(server);
+    return switch (fault) {
+      case Action.Mend _ -> {
+        network.mend();
+        delays.mended();
+        yield true;
       }
-      return restarted;
-    }
-    if (fault instanceof Action.Cut cut) {
-      return onLink(cut.from(), cut.to(), network::cut);
-    }
-    if (fault instanceof Action.LoseLarge lose) {
-      long bytes = ThrottledLink.HEADER_BYTES + lose.weight();
-      return onLink(lose.from(), lose.to(), (from, to) -> network.loseAbove(from, to, bytes));
-    }
-    if (fault instanceof Action.LoseAcknowledgements lose) {
-      return onLink(lose.from(), lose.to(), network::loseAcknowledgements);
-    }
-    if (fault instanceof Action.SlowLink slow) {
-      long nanos = TimeUnit.MICROSECONDS.toNanos(slow.micros());
-      delays.slowLink(nanos);
-      return onLink(slow.from(), slow.to(), (from, to) -> network.slow(from, to, nanos));
-    }
-    return divide(fault) || injectIntoServer(fault);
-  }
-
-  private boolean divide(Action.Fault fault) {
-    if (fault instanceof Action.Partition partition) {
-      network.cut(servers.resolve(partition.side()), all());
-      return true;
-    }
-    if (fault instanceof Action.Bridge bridge) {
-      List<NodeId> middle = servers.resolve(List.of(bridge.middle()));
-      List<NodeId> side = servers.resolve(bridge.side());
-      List<NodeId> rest = all();
-      rest.removeAll(middle);
-      side.removeAll(middle);
-      network.cut(side, rest);
-      return true;
-    }
-    return false;
+      case Action.Weather weather -> {
+        delays.weather(TimeUnit.MICROSECONDS.toNanos(weather.maxMicros()));
+        network.weather(
+            weather.loss(),
+            weather.duplicate(),
+            weather.reorder(),
+            TimeUnit.MICROSECONDS.toNanos(weather.maxMicros()));
+        yield true;
+      }
+      case Action.RestartAll _ -> {
+        boolean restarted = false;
+        for (Server<C, R, S> server : List.copyOf(servers.all())) {
+          restarted |= restart(server);
+        }
+        yield restarted;
+      }
+      case Action.Cut cut -> onLink(cut.from(), cut.to(), network::cut);
+      case Action.LoseLarge lose -> {
+        long bytes = ThrottledLink.HEADER_BYTES + lose.weight();
+        yield onLink(lose.from(), lose.to(), (from, to) -> network.loseAbove(from, to, bytes));
+      }
+      case Action.LoseAcknowledgements lose ->
+        onLink(lose.from(), lose.to(), network::loseAcknowledgements);
+      case Action.SlowLink slow -> {
+        long nanos = TimeUnit.MICROSECONDS.toNanos(slow.micros());
+        delays.slowLink(nanos);
+        yield onLink(slow.from(), slow.to(), (from, to) -> network.slow(from, to, nanos));
+      }
+      case Action.Partition partition -> {
+        network.cut(servers.resolve(partition.side()), all());
+        yield true;
+      }
+      case Action.Bridge bridge -> {
+        List<NodeId> middle = servers.resolve(List.of(bridge.middle()));
+        List<NodeId> side = servers.resolve(bridge.side());
+        List<NodeId> rest = all();
+        rest.removeAll(middle);
+        side.removeAll(middle);
+        network.cut(side, rest);
+        yield true;
+      }
+      case Action.Deafen deafen ->
+        onServer(
+            deafen.server(), server -> all().forEach(other -> network.cut(other, server.id())));
+      case Action.Throttle throttle ->
+        onServer(throttle.server(), server -> throttle(server.id(), throttle.bytesPerSecond()));
+      case Action.Crash crash ->
+        onServer(crash.server(), server -> servers.crash(server, crash.keep()));
+      case Action.Restart restart -> restart(servers.find(restart.server()));
+      case Action.Wipe wipe -> wipe(servers.find(wipe.server()));
+      case Action.CrashAt crash -> onServer(crash.server(), server -> crashAt(server, crash));
+      case Action.Pause pause ->
+        servers.ifUp(pause.server(), incarnation -> {
+          incarnation.workers().standStill(after(pause.micros()));
+          long end = after(pause.micros() + loopLagMicros);
+          if (loopLagMicros > 0) {
+            incarnation.workers().hang("loop", end);
+          }
+          delays.paused(incarnation.node().id(), end);
+        });
+      case Action.ClockRate rate ->
+        onServer(rate.server(), server -> {
+          server.clock().rate(rate.rate());
+          server.clockChanged();
+        });
+      case Action.ClockJump jump ->
+        onServer(jump.server(), server -> {
+          server.clock().leap(TimeUnit.MICROSECONDS.toNanos(jump.micros()));
+          server.clockChanged();
+        });
+      case Action.StallMachine stall ->
+        servers.ifUp(
+            stall.server(),
+            incarnation -> incarnation.workers().hang("apply", after(stall.micros())));
+      case Action.DatabaseDown down ->
+        database.mayFail()
+            && servers.ifApplies(
+                down.server(),
+                incarnation ->
+                    database.fail(incarnation.node().id(), after(down.micros()), down.declared()));
+      case Action.SlowDisk slow ->
+        servers.ifUp(slow.server(), incarnation -> {
+          incarnation.workers().slow("log-writer", TimeUnit.MICROSECONDS.toNanos(slow.micros()));
+          incarnation.workers().slow("log-reader", TimeUnit.MICROSECONDS.toNanos(slow.micros()));
+        });
+      case Action.HangDisk hang ->
+        servers.ifUp(
+            hang.server(),
+            incarnation -> incarnation.workers().hang("log-writer", after(hang.micros())));
+      case Action.FullDisk full ->
+        onServer(full.server(), server -> server.disk().full(full.full()));
+      case Action.FailSync fail ->
+        onServer(fail.server(), server -> {
+          server.allowStop();
+          server.disk().failNextSync(fail.keep());
+        });
+      case Action.FailReads fail ->
+        onServer(fail.server(), server -> {
+          server.allowStop();
+          server.disk().failReads(fail.times());
+        });
+      case Action.Rot rot -> damageDisk(rot.server(), server -> server.disk().rot(rot.where()));
+      case Action.Misdirect misdirect ->
+        damageDisk(
+            misdirect.server(), server -> server.disk().misdirectNextWrite(misdirect.where()));
+      case Action.LoseWrite lose ->
+        damageDisk(lose.server(), server -> server.disk().loseNextWrite());
+      case Action.RotSnapshot rot -> rotSnapshot(rot);
+    };
   }
 
   private boolean onLink(NodeId from, NodeId to, BiConsumer<NodeId, NodeId> action) {
@@ -118,113 +179,12 @@ final class Faults<C, R, S extends StateMachine<C, R>> {
     return ids;
   }
 
-  private boolean injectIntoServer(Action.Fault fault) {
-    if (fault instanceof Action.Deafen deafen) {
-      return onServer(
-          deafen.server(), server -> all().forEach(other -> network.cut(other, server.id())));
-    }
-    if (fault instanceof Action.Throttle throttle) {
-      return onServer(
-          throttle.server(), server -> throttle(server.id(), throttle.bytesPerSecond()));
-    }
-    if (fault instanceof Action.Crash crash) {
-      return onServer(crash.server(), server -> servers.crash(server, crash.keep()));
-    }
-    if (fault instanceof Action.Restart restart) {
-      return restart(servers.find(restart.server()));
-    }
-    if (fault instanceof Action.Wipe wipe) {
-      return wipe(servers.find(wipe.server()));
-    }
-    if (fault instanceof Action.CrashAt crash) {
-      return onServer(crash.server(), server -> crashAt(server, crash));
-    }
-    if (fault instanceof Action.Pause pause) {
-      return servers.ifUp(pause.server(), incarnation -> {
-        incarnation.workers().standStill(after(pause.micros()));
-        long end = after(pause.micros() + loopLagMicros);
-        if (loopLagMicros > 0) {
-          incarnation.workers().hang("loop", end);
-        }
-        delays.paused(incarnation.node().id(), end);
-      });
-    }
-    if (fault instanceof Action.ClockRate rate) {
-      return onServer(rate.server(), server -> {
-        server.clock().rate(rate.rate());
-        server.clockChanged();
-      });
-    }
-    if (fault instanceof Action.ClockJump jump) {
-      return onServer(jump.server(), server -> {
-        server.clock().leap(TimeUnit.MICROSECONDS.toNanos(jump.micros()));
-        server.clockChanged();
-      });
-    }
-    if (fault instanceof Action.StallMachine stall) {
-      return servers.ifUp(
-          stall.server(),
-          incarnation -> incarnation.workers().hang("apply", after(stall.micros())));
-    }
-    if (fault instanceof Action.DatabaseDown down) {
-      return database.mayFail()
-          && servers.ifApplies(
-              down.server(),
-              incarnation ->
-                  database.fail(incarnation.node().id(), after(down.micros()), down.declared()));
-    }
-    return injectIntoDisk(fault);
-  }
-
   private void throttle(NodeId server, long bytesPerSecond) {
     delays.throttled();
     for (NodeId other : all()) {
       network.throttle(server, other, bytesPerSecond);
       network.throttle(other, server, bytesPerSecond);
     }
-  }
-
-  private boolean injectIntoDisk(Action.Fault fault) {
-    if (fault instanceof Action.SlowDisk slow) {
-      return servers.ifUp(slow.server(), incarnation -> {
-        incarnation.workers().slow("log-writer", TimeUnit.MICROSECONDS.toNanos(slow.micros()));
-        incarnation.workers().slow("log-reader", TimeUnit.MICROSECONDS.toNanos(slow.micros()));
-      });
-    }
-    if (fault instanceof Action.HangDisk hang) {
-      return servers.ifUp(
-          hang.server(),
-          incarnation -> incarnation.workers().hang("log-writer", after(hang.micros())));
-    }
-    if (fault instanceof Action.FullDisk full) {
-      return onServer(full.server(), server -> server.disk().full(full.full()));
-    }
-    if (fault instanceof Action.FailSync fail) {
-      return onServer(fail.server(), server -> {
-        server.allowStop();
-        server.disk().failNextSync(fail.keep());
-      });
-    }
-    if (fault instanceof Action.FailReads fail) {
-      return onServer(fail.server(), server -> {
-        server.allowStop();
-        server.disk().failReads(fail.times());
-      });
-    }
-    if (fault instanceof Action.Rot rot) {
-      return damageDisk(rot.server(), server -> server.disk().rot(rot.where()));
-    }
-    if (fault instanceof Action.Misdirect misdirect) {
-      return damageDisk(
-          misdirect.server(), server -> server.disk().misdirectNextWrite(misdirect.where()));
-    }
-    if (fault instanceof Action.LoseWrite lose) {
-      return damageDisk(lose.server(), server -> server.disk().loseNextWrite());
-    }
-    if (fault instanceof Action.RotSnapshot rot) {
-      return rotSnapshot(rot);
-    }
-    throw new IllegalArgumentException("unknown fault: " + fault);
   }
 
   private void crashAt(Server<C, R, S> server, Action.CrashAt crash) {

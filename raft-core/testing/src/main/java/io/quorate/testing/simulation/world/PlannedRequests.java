@@ -46,79 +46,99 @@ public final class PlannedRequests<C, R, S extends StateMachine<C, R>> {
 
   /** Sends a request. Returns false if it makes no sense now. */
   public boolean request(Action.Operation operation) {
-    if (operation instanceof Action.Propose propose) {
-      return servers.ifApplies(propose.to(), incarnation -> {
-        CompletableFuture<?> unused = clients.propose(incarnation, propose.command());
-      });
-    }
-    if (operation instanceof Action.ProposeRemotely propose) {
-      clients.propose(remoteClient(propose.client()), propose.command());
-      return true;
-    }
-    if (operation instanceof Action.ProposeNew propose) {
-      return servers.ifApplies(propose.to(), incarnation -> {
-        CompletableFuture<?> unused =
-            clients.propose(incarnation, propose.command(), propose.release());
-      });
-    }
-    if (operation instanceof Action.ReadMany read) {
-      return servers.ifApplies(
-          read.to(), incarnation -> clients.readMany(incarnation, read.reads(), read.query()));
-    }
-    if (operation instanceof Action.Read read) {
-      return servers.ifApplies(read.to(), incarnation -> {
-        CompletableFuture<?> unused = clients.read(incarnation, read.freshness(), read.query());
-      });
-    }
-    if (operation instanceof Action.Overload overload) {
-      // The server was only overloaded if it has rejected commands.
-      Server<C, R, S> server = servers.find(overload.to());
-      Incarnation<C, R, S> incarnation = server == null ? null : server.incarnation();
-      return incarnation != null
-          && !incarnation.isWitness()
-          && clients.overload(incarnation, overload.commands());
-    }
-    if (operation instanceof Action.ProposeToGroup propose) {
-      return inGroup(propose.group(), propose.to(), (other, incarnation) -> {
-        CompletableFuture<?> unused = other.propose(incarnation, propose.command());
-      });
-    }
-    if (operation instanceof Action.ReadFromGroup read) {
-      return inGroup(read.group(), read.to(), (other, incarnation) -> {
-        CompletableFuture<?> unused = other.read(incarnation, read.freshness(), read.query());
-      });
-    }
-    return requestWithKeyOrWatch(operation);
-  }
-
-  private boolean requestWithKeyOrWatch(Action.Operation operation) {
     boolean hasKeys = settings.has(RunFeature.IDEMPOTENCY_KEYS);
-    if (operation instanceof Action.ProposeOnce once) {
-      return hasKeys
-          && inGroup(once.group(), once.to(), (other, incarnation) -> {
-            CompletableFuture<?> unused =
-                other.keyed().propose(incarnation, once.key(), once.variant());
-          });
-    }
-    if (operation instanceof Action.ProposeOnceRemotely once) {
-      if (hasKeys) {
-        clients.keyed().propose(remoteClient(once.client()), once.key(), once.variant());
+    return switch (operation) {
+      case Action.Propose propose ->
+        servers.ifApplies(propose.to(), incarnation -> {
+          CompletableFuture<?> unused = clients.propose(incarnation, propose.command());
+        });
+      case Action.ProposeRemotely propose -> {
+        clients.propose(remoteClient(propose.client()), propose.command());
+        yield true;
       }
-      return hasKeys;
-    }
-    if (operation instanceof Action.Watch watch) {
-      return inGroup(watch.group(), watch.to(), (other, incarnation) -> {
+      case Action.ProposeNew propose ->
+        servers.ifApplies(propose.to(), incarnation -> {
+          CompletableFuture<?> unused =
+              clients.propose(incarnation, propose.command(), propose.release());
+        });
+      case Action.ReadMany read ->
+        servers.ifApplies(
+            read.to(), incarnation -> clients.readMany(incarnation, read.reads(), read.query()));
+      case Action.Read read ->
+        servers.ifApplies(read.to(), incarnation -> {
+          CompletableFuture<?> unused = clients.read(incarnation, read.freshness(), read.query());
+        });
+      case Action.Overload overload -> {
+        // The server was only overloaded if it has rejected commands.
+        Server<C, R, S> server = servers.find(overload.to());
+        Incarnation<C, R, S> incarnation = server == null ? null : server.incarnation();
+        yield incarnation != null
+            && !incarnation.isWitness()
+            && clients.overload(incarnation, overload.commands());
+      }
+      case Action.ProposeToGroup propose ->
+        inGroup(propose.group(), propose.to(), (other, incarnation) -> {
+          CompletableFuture<?> unused = other.propose(incarnation, propose.command());
+        });
+      case Action.ReadFromGroup read ->
+        inGroup(read.group(), read.to(), (other, incarnation) -> {
+          CompletableFuture<?> unused = other.read(incarnation, read.freshness(), read.query());
+        });
+      case Action.ProposeOnce once ->
+        hasKeys
+            && inGroup(once.group(), once.to(), (other, incarnation) -> {
+              CompletableFuture<?> unused =
+                  other.keyed().propose(incarnation, once.key(), once.variant());
+            });
+      case Action.ProposeOnceRemotely once -> {
+        if (hasKeys) {
+          clients.keyed().propose(remoteClient(once.client()), once.key(), once.variant());
+        }
+        yield hasKeys;
+      }
+      case Action.Watch watch ->
+        inGroup(watch.group(), watch.to(), (other, incarnation) -> {
+          Duration timeout = Duration.of(watch.micros(), ChronoUnit.MICROS);
+          other.watches().watch(incarnation, watch.entries(), timeout, watch.query());
+        });
+      case Action.WatchRemotely watch -> {
         Duration timeout = Duration.of(watch.micros(), ChronoUnit.MICROS);
-        other.watches().watch(incarnation, watch.entries(), timeout, watch.query());
-      });
-    }
-    if (operation instanceof Action.WatchRemotely watch) {
-      Duration timeout = Duration.of(watch.micros(), ChronoUnit.MICROS);
-      CompletableFuture<?> unused =
-          clients.watches().watch(remoteClient(watch.client()), watch.entries(), timeout);
-      return true;
-    }
-    return requestAsOperator(operation);
+        CompletableFuture<?> unused =
+            clients.watches().watch(remoteClient(watch.client()), watch.entries(), timeout);
+        yield true;
+      }
+      case Action.Join join -> join(join.server());
+      case Action.CreateGroup _ -> lifecycle.create();
+      case Action.DeleteGroup delete -> lifecycle.delete(delete.group());
+      case Action.Upgrade upgrade ->
+        restart(upgrade.server(), server -> server.upgrade(upgrade.release()));
+      case Action.ChangeSettings change ->
+        restart(change.server(), server -> server.configure(settings.config(change)));
+      case Action.Change change -> changes.request(change);
+      case Action.RaiseVersion raise -> {
+        servers.versionRequested(raise.version());
+        yield servers.ifUp(Action.LEADER, leader -> {
+          Incarnation<C, R, S> asked = changes.anyMember(leader);
+          track("version", asked, asked.node().change(change -> change.version(raise.version())));
+        });
+      }
+      case Action.Transfer transfer -> {
+        Server<C, R, S> target = servers.find(transfer.target());
+        yield target != null
+            && servers.ifUp(Action.LEADER, leader -> {
+              Incarnation<C, R, S> asked = changes.anyMember(leader);
+              track("transfer", asked, asked.node().transferLeadership(target.id()));
+            });
+      }
+      case Action.StepDown _ ->
+        servers.ifUp(Action.LEADER, leader -> leader.node().stepDown());
+      case Action.Campaign campaign ->
+        servers.ifUp(campaign.server(), incarnation -> incarnation.node().campaign());
+      case Action.Snapshot snapshot ->
+        servers.ifApplies(
+            snapshot.server(),
+            incarnation -> track("snapshot", incarnation, incarnation.node().snapshot()));
+    };
   }
 
   private RemoteClient<C, R> remoteClient(int number) {
@@ -143,54 +163,6 @@ public final class PlannedRequests<C, R, S extends StateMachine<C, R>> {
     }
     action.accept(group.clients(), incarnation);
     return true;
-  }
-
-  private boolean requestAsOperator(Action.Operation operation) {
-    if (operation instanceof Action.Join join) {
-      return join(join.server());
-    }
-    if (operation instanceof Action.CreateGroup) {
-      return lifecycle.create();
-    }
-    if (operation instanceof Action.DeleteGroup delete) {
-      return lifecycle.delete(delete.group());
-    }
-    if (operation instanceof Action.Upgrade upgrade) {
-      return restart(upgrade.server(), server -> server.upgrade(upgrade.release()));
-    }
-    if (operation instanceof Action.ChangeSettings change) {
-      return restart(change.server(), server -> server.configure(settings.config(change)));
-    }
-    if (operation instanceof Action.Change change) {
-      return changes.request(change);
-    }
-    if (operation instanceof Action.RaiseVersion raise) {
-      servers.versionRequested(raise.version());
-      return servers.ifUp(Action.LEADER, leader -> {
-        Incarnation<C, R, S> asked = changes.anyMember(leader);
-        track("version", asked, asked.node().change(change -> change.version(raise.version())));
-      });
-    }
-    if (operation instanceof Action.Transfer transfer) {
-      Server<C, R, S> target = servers.find(transfer.target());
-      return target != null
-          && servers.ifUp(Action.LEADER, leader -> {
-            Incarnation<C, R, S> asked = changes.anyMember(leader);
-            track("transfer", asked, asked.node().transferLeadership(target.id()));
-          });
-    }
-    if (operation instanceof Action.StepDown) {
-      return servers.ifUp(Action.LEADER, leader -> leader.node().stepDown());
-    }
-    if (operation instanceof Action.Campaign campaign) {
-      return servers.ifUp(campaign.server(), incarnation -> incarnation.node().campaign());
-    }
-    if (operation instanceof Action.Snapshot snapshot) {
-      return servers.ifApplies(
-          snapshot.server(),
-          incarnation -> track("snapshot", incarnation, incarnation.node().snapshot()));
-    }
-    throw new IllegalArgumentException("unknown operation: " + operation);
   }
 
   private void track(String what, Incarnation<C, R, S> incarnation, CompletableFuture<?> future) {

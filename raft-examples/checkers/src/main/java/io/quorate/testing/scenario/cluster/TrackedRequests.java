@@ -68,28 +68,26 @@ final class TrackedRequests {
 
   /** Updates the requests that an effect of the core answers. */
   void answer(Node node, Effect effect) {
-    if (effect instanceof Effect.ProposalsAppended accepted) {
-      onAppended(accepted);
-    } else if (effect instanceof Effect.Forward forward) {
-      // A scenario runs only the core, so the client must ask the leader itself.
-      reject(forward.proposals(), message(node, Refusal.NOT_LEADER, forward.leader()));
-    } else if (effect instanceof Effect.ProposalsRefused refused) {
-      reject(refused.proposals(), message(node, refused.reason(), null));
-    } else if (effect instanceof Effect.ProposalsUnknown unknown) {
-      end(
-          appended,
-          proposal -> proposal.id().index() > unknown.afterIndex(),
-          TrackedProposal.Outcome.UNKNOWN);
-    } else if (effect instanceof Effect.ReadsReady ready) {
-      onReady(node, ready);
-    } else if (effect instanceof Effect.ReadsFailed failed) {
-      onFailed(node, failed);
-    } else if (effect instanceof Effect.ChangeEnded ended) {
-      onEnded(node, ended);
-    } else if (effect instanceof Effect.TransferEnded ended) {
-      onEnded(node, ended);
-    } else if (effect instanceof Effect.ForceEnded ended && ended.failure() != null) {
-      refusal = node + " refuses: " + ended.failure();
+    switch (effect) {
+      case Effect.ProposalsAppended accepted -> onAppended(accepted);
+      case Effect.Forward forward -> {
+        // A scenario runs only the core, so the client must ask the leader itself.
+        reject(forward.proposals(), message(node, Refusal.NOT_LEADER, forward.leader()));
+      }
+      case Effect.ProposalsRefused refused ->
+        reject(refused.proposals(), message(node, refused.reason(), null));
+      case Effect.ProposalsUnknown unknown ->
+        end(
+            appended,
+            proposal -> proposal.id().index() > unknown.afterIndex(),
+            TrackedProposal.Outcome.UNKNOWN);
+      case Effect.ReadsReady ready -> onReady(node, ready);
+      case Effect.ReadsFailed failed -> onFailed(node, failed);
+      case Effect.ChangeEnded ended -> onEnded(node, ended);
+      case Effect.TransferEnded ended -> onEnded(node, ended);
+      case Effect.ForceEnded ended
+      when ended.failure() != null -> refusal = node + " refuses: " + ended.failure();
+      default -> {}
     }
   }
 
