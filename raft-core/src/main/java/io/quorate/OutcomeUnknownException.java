@@ -13,7 +13,7 @@ public final class OutcomeUnknownException extends RaftException {
 
   private static final String PREFIX = "the command may or may not be applied: ";
 
-  @SuppressWarnings("StaticAssignmentOfThrowable") // It is immutable, and has no stack trace.
+  @SuppressWarnings("StaticAssignmentOfThrowable") // It has no stack trace, and callers get copies.
   private static final OutcomeUnknownException REPEAT = new OutcomeUnknownException(
       "the cluster has applied the first command with this key, but no longer knows its result",
       true);

@@ -3,6 +3,7 @@ package io.quorate;
 
 import io.quorate.model.Internal;
 import io.quorate.text.FailureReason;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,15 +11,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>{@code
  * try {
- *   client.propose(5L).join();
- * } catch (CompletionException e) {
- *   if (e.getCause() instanceof RaftException failure && !failure.mayHaveApplied()) {
- *     System.out.println("Nothing has changed: " + failure.getMessage());
- *   } else {
- *     throw e; // The command may still take effect.
- *   }
+ *   bank.call(transfer);
+ * } catch (RaftException e) {
+ *   IO.println(e.mayHaveApplied() ? "It may still take effect." : "Nothing has changed.");
  * }
  * }</pre>
+ *
+ * <p>A blocking method throws the exception itself, with the stack trace of its caller. The failure
+ * of a future has no stack trace, and {@code join} wraps it in a {@code CompletionException}.
  *
  * <p>Guide: {@code docs/operate/troubleshooting.md}.
  *
@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * A request can also fail with an {@code OutOfMemoryError}, after which a command may or may not
  * take effect. See {@code docs/operate/deployment.md}.
  */
-public abstract sealed class RaftException extends RuntimeException
+public abstract sealed class RaftException extends RuntimeException implements Cloneable
     permits NotLeaderException,
         LeadershipEndedException,
         CommandFailedException,
@@ -69,9 +69,47 @@ public abstract sealed class RaftException extends RuntimeException
   }
 
   RaftException(String message, @Nullable Throwable cause) {
-    // No stack trace: it costs time when thousands of requests fail together, and the place in the
-    // library would explain nothing.
-    super(message, cause, false, false);
+    super(message, cause, /* enableSuppression= */ false, /* writableStackTrace= */ true);
+  }
+
+  /**
+   * Records no stack trace, because that costs time when thousands of requests fail together, and
+   * the place in the library would explain nothing.
+   */
+  @Override
+  public synchronized Throwable fillInStackTrace() {
+    return this;
+  }
+
+  /**
+   * Returns the exception that a blocking method throws for a failure, with the frames of the
+   * calling thread at the end of its stack trace. They replace those of an earlier caller.
+   *
+   * <p>A {@code RaftException} is copied, because one object can fail many requests. Any other
+   * exception is changed in place, because only its own class could copy it. If the heap is full,
+   * the failure stays as it is, because its type tells whether a command may be applied.
+   *
+   * @hidden
+   */
+  @Internal
+  @SuppressWarnings("unchecked") // A clone has the class of its original.
+  public static <E extends Throwable> E forCaller(E failure) {
+    try {
+      E own = failure instanceof RaftException shared ? (E) shared.clone() : failure;
+      StackTraceElement[] caller = new Throwable().getStackTrace();
+      StackTraceElement[] origin = own.getStackTrace();
+      // The frame of this method marks where the frames of a caller begin.
+      int kept = 0;
+      while (kept < origin.length && (caller.length == 0 || !origin[kept].equals(caller[0]))) {
+        kept++;
+      }
+      StackTraceElement[] both = Arrays.copyOf(origin, kept + caller.length);
+      System.arraycopy(caller, 0, both, kept, caller.length);
+      own.setStackTrace(both);
+      return own;
+    } catch (CloneNotSupportedException | OutOfMemoryError e) {
+      return failure;
+    }
   }
 
   /**

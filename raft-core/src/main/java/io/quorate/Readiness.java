@@ -69,7 +69,7 @@ record Readiness(Supplier<Health> health, Function<Health, @Nullable String> why
     Health present = health.get();
     String reason = present.ready() ? null : whyStopped.apply(present);
     if (reason != null) {
-      throw new NodeStoppedException(reason);
+      throw RaftException.forCaller(new NodeStoppedException(reason));
     }
     return present;
   }

@@ -3,6 +3,7 @@ package io.quorate.sqlite;
 
 import static java.util.Objects.requireNonNull;
 
+import io.quorate.RaftException;
 import io.quorate.concurrent.Waits;
 import io.quorate.runtime.worker.StackSize;
 import io.quorate.runtime.worker.WorkerThread;
@@ -153,11 +154,11 @@ final class DeepStack implements AutoCloseable {
       return Waits.join(CompletableFuture.supplyAsync(() -> unchecked(call), thread));
     } catch (CompletionException e) {
       if (e.getCause() instanceof SQLException failure) {
-        throw failure;
+        throw RaftException.forCaller(failure);
       } else if (e.getCause() instanceof Error error) {
-        throw error;
+        throw RaftException.forCaller(error);
       }
-      throw e.getCause() instanceof RuntimeException failure ? failure : e;
+      throw RaftException.forCaller(e.getCause() instanceof RuntimeException failure ? failure : e);
     }
   }
 

@@ -217,7 +217,7 @@ public abstract class SqliteStateMachine<C, R> extends StateMachineHooks
       try {
         Waits.join(started.read(() -> true));
       } catch (CompletionException e) {
-        throw e.getCause() instanceof RaftException cause ? cause : e;
+        throw e.getCause() instanceof RaftException cause ? RaftException.forCaller(cause) : e;
       }
     }
   }

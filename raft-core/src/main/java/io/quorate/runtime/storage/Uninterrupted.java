@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.storage;
 
+import io.quorate.RaftException;
 import io.quorate.concurrent.Waits;
 import io.quorate.runtime.worker.Workers;
 import java.io.IOException;
@@ -44,11 +45,13 @@ final class Uninterrupted {
       Thread.currentThread().interrupt();
     }
     if (failure instanceof RuntimeException unchecked) {
-      throw unchecked;
+      throw RaftException.forCaller(unchecked);
     } else if (failure instanceof Error error) {
-      throw error;
+      throw RaftException.forCaller(error);
     } else if (failure != null) {
-      throw failure instanceof IOException io ? io : new IOException(failure);
+      throw failure instanceof IOException io
+          ? RaftException.forCaller(io)
+          : new IOException(failure);
     }
   }
 

@@ -233,8 +233,8 @@ public final class FencedLock implements Lock {
     try {
       wasHeld = Failures.join(session.keeper().release(hold.lease));
     } catch (RaftException e) {
-      throw new OutcomeUnknownException(
-          Printable.line("the release of " + name + " is not confirmed: " + e.getMessage()));
+      throw RaftException.forCaller(new OutcomeUnknownException(
+          Printable.line("the release of " + name + " is not confirmed: " + e.getMessage())));
     }
     if (!wasHeld) {
       throw session.keeper().lossOf(hold.lease);
@@ -367,8 +367,11 @@ public final class FencedLock implements Lock {
   private Hold ownHold() {
     Hold hold = holds.get().get(name.name());
     if (hold == null) {
-      throw new IllegalMonitorStateException(Printable.line(
-          "the thread " + Thread.currentThread().getName() + " does not hold " + name));
+      Thread thread = Thread.currentThread();
+      // A virtual thread has no name by default.
+      String who = thread.getName().isEmpty() ? "#" + thread.threadId() : thread.getName();
+      throw new IllegalMonitorStateException(
+          Printable.line("the thread " + who + " does not hold " + name));
     }
     return hold;
   }

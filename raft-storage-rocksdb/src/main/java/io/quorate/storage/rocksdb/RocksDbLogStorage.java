@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.storage.rocksdb;
 
+import io.quorate.RaftException;
 import io.quorate.concurrent.Waits;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
@@ -383,7 +384,7 @@ public final class RocksDbLogStorage implements LogStorage {
       Waits.join(released);
     } catch (CompletionException e) {
       if (e.getCause() instanceof UncheckedIOException failed) {
-        throw failed.getCause();
+        throw RaftException.forCaller(failed.getCause());
       }
       throw e;
     }

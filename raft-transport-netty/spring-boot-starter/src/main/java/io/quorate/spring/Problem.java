@@ -13,6 +13,7 @@ import io.quorate.json.RefusedException;
 import io.quorate.structures.LimitExceededException;
 import io.quorate.structures.LockOwnershipLostException;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 
 /** What a failure of Quorate means for a caller over HTTP. The texts reveal nothing of a server. */
@@ -61,7 +62,9 @@ enum Problem {
       return Optional.of(failed.isKeyReused() ? KEY_REUSED : failed.isInvalid() ? REFUSED : FAILED);
     }
     if (failure instanceof OutcomeUnknownException unknown) {
-      Problem lost = unknown.equals(OutcomeUnknownException.ofRepeat()) ? APPLIED : HANDLED;
+      // A blocking method throws a copy.
+      String repeat = OutcomeUnknownException.ofRepeat().getMessage();
+      Problem lost = Objects.equals(unknown.getMessage(), repeat) ? APPLIED : HANDLED;
       return Optional.of(unknown.isHandled() ? lost : OUTCOME_UNKNOWN);
     }
     if (NodeRegistrar.HAS_JSON && failure instanceof RefusedException) {
