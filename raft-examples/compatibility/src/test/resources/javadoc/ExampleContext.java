@@ -193,6 +193,16 @@ abstract class ForTypedStateMachine extends ExampleContext {
 
 abstract class ForTypedTests extends ForTypedStateMachine {}
 
+abstract class ForBlockingCaller extends ForTypedStateMachine {
+  TypedStateMachine<Ledger> machine;
+  RaftNode<TypedCommand<Ledger, ?>, Bytes> node;
+  TypedCommand<Ledger, Long> transfer;
+}
+
+abstract class ForRaftException extends ForBlockingCaller {
+  BlockingCaller<Ledger> bank;
+}
+
 abstract class ForLogStorageContract {
   static class MyLogStorage {
     static native LogStorage open(Path directory) throws IOException;

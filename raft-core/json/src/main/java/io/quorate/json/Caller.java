@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The sender of the commands and queries of a {@link TypedService}. Get one from
  * {@link TypedStateMachine#caller} for a node, or from {@link TypedService#caller} for a remote
- * client. Any thread may use it.
+ * client. Any thread may use it. Its methods return futures, and those of {@link #blocking} wait.
  *
  * <p>Each result is a copy that belongs to you. A future fails with the {@link RefusedException} of
  * the record, or as that of the {@link RaftNode} or the client does, on whose threads it completes.
@@ -52,6 +52,11 @@ public final class Caller<S> {
     this.service = service;
     this.route = route;
     this.timeout = timeout;
+  }
+
+  /** Returns the view of this caller whose methods wait, and throw a refusal or failure itself. */
+  public BlockingCaller<S> blocking() {
+    return new BlockingCaller<>(this, route);
   }
 
   /** Returns a caller whose commands and queries have this timeout instead of the default. */
@@ -86,7 +91,7 @@ public final class Caller<S> {
 
   private <R extends @Nullable Object> CompletableFuture<R> propose(
       @Nullable String key, TypedCommand<S, R> command) {
-    return decoded(send(key, command), applied -> service.resultOf(command, applied.result()));
+    return decoded(send(key, command), applied -> service.decodeResult(command, applied.result()));
   }
 
   private CompletableFuture<Applied<Bytes>> send(@Nullable String key, TypedCommand<S, ?> command) {
@@ -128,7 +133,7 @@ public final class Caller<S> {
    * order. After a gap, it asks the query again, so {@code onResult} must replace the mirror. It
    * retries while the cluster is unavailable.
    *
-   * <p>The listeners run one at a time on a thread that no command needs.
+   * <p>The listeners run one at a time on a thread that no command needs, so they may block.
    *
    * @param type what {@link TypedService#withEvents} has declared
    * @return fails if a listener or the query throws, or when the node or the client is closed.

@@ -12,6 +12,7 @@ import io.quorate.RaftNode;
 import io.quorate.ReadConsistency;
 import io.quorate.ReadTimeoutException;
 import io.quorate.UnavailableException;
+import io.quorate.concurrent.WaitCheck;
 import io.quorate.model.Bytes;
 import io.quorate.transport.netty.RaftClient;
 import java.time.Duration;
@@ -40,6 +41,9 @@ interface Route<S> {
 
   CompletableFuture<Optional<Bytes>> events(String cursor, Duration timeout);
 
+  /** Throws if the calling code runs inside a test's cluster, and so cannot wait for it. */
+  default void requireMayWait() {}
+
   /** Returns whether a later request may succeed after this failure. */
   default boolean mayRetry(Throwable failure) {
     return failure instanceof UnavailableException
@@ -62,6 +66,13 @@ interface Route<S> {
 
   record Local<S>(RaftNode<TypedCommand<S, ?>, Bytes> node, TypedStateMachine<S> machine)
       implements Route<S> {
+    @Override
+    public void requireMayWait() {
+      if (node instanceof WaitCheck check) {
+        check.requireMayWait();
+      }
+    }
+
     @Override
     public CompletableFuture<Applied<Bytes>> propose(
         @Nullable String key, TypedCommand<S, ?> command, @Nullable Duration timeout) {

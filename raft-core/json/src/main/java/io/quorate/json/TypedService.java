@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.quorate.Codec;
 import io.quorate.OutcomeUnknownException;
 import io.quorate.Query;
+import io.quorate.RaftException;
 import io.quorate.RaftNode;
 import io.quorate.json.format.StoredJson;
 import io.quorate.json.format.VersionMarks;
@@ -305,6 +306,15 @@ public final class TypedService<S> {
    *     if the command was applied, but its result could not be encoded or decoded
    */
   public <R extends @Nullable Object> R resultOf(TypedCommand<S, R> command, Bytes reply) {
+    try {
+      return decodeResult(command, reply);
+    } catch (RefusedException | OutcomeUnknownException e) {
+      throw RaftException.forCaller(e);
+    }
+  }
+
+  /** Works like {@link #resultOf}, but records no stack trace, which a future does not need. */
+  <R extends @Nullable Object> R decodeResult(TypedCommand<S, R> command, Bytes reply) {
     Replies replies = commands.repliesOf(command);
     try {
       return replies.decode(reply);

@@ -34,10 +34,11 @@ import org.jspecify.annotations.Nullable;
  * <pre>{@code
  * var machine = Ledger.SERVICE.newStateMachine();
  * var node = machine.nodeBuilder().transport(transport).dataDirectory(data).seeds(seeds).start();
- * Caller<Ledger> bank = machine.caller(node);
+ * BlockingCaller<Ledger> bank = machine.caller(node).blocking();
  * }</pre>
  *
- * <p>With the Spring Boot starter, declare it as a bean, and inject its {@link Caller}.
+ * <p>With the Spring Boot starter, declare it as a bean, and inject its {@link BlockingCaller} or
+ * its {@link Caller}.
  *
  * @param <S> type of the state
  */

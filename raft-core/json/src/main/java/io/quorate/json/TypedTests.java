@@ -15,7 +15,7 @@ import java.util.Collection;
  *
  * <pre>{@code
  * try (var cluster = TypedTests.start(3, 42, Ledger.SERVICE)) {
- *   Caller<Ledger> bank = TypedTests.caller(cluster);
+ *   BlockingCaller<Ledger> bank = TypedTests.caller(cluster).blocking();
  *   // Send each command and each query.
  *   cluster.checkStateMachine();
  * }

@@ -56,10 +56,10 @@ import java.util.function.UnaryOperator;
  * and no files except after {@link #startOnDisk}. The same seed always gives the same run.
  *
  * <p>Time is virtual. It passes only in {@link #advance} and {@link #skip}, in methods that wait
- * for something, and while the test waits for a future of a {@link #node}. Code that the cluster
- * calls, such as a state machine or a callback, cannot wait for the cluster: it gets an
- * {@link IllegalStateException}. So a leader service that blocks needs an
- * {@link ApplicationCluster}. Not thread-safe.
+ * for something, and while the test waits for a future of a {@link #node} or in a blocking call. An
+ * asynchronous stage of such a future and a listener of events may wait too. Other code that the
+ * cluster calls, such as a state machine or a callback, gets an {@link IllegalStateException}. So a
+ * leader service that blocks needs an {@link ApplicationCluster}. Not thread-safe.
  *
  * @param <C> type of the commands
  * @param <R> type of the results
@@ -67,7 +67,7 @@ import java.util.function.UnaryOperator;
  */
 public final class TestCluster<C, R, S extends StateMachine<C, R>> implements AutoCloseable {
   private static final SafeLogger LOG = SafeLogger.of(TestCluster.class);
-  private static final Duration WAIT_TIMEOUT = Duration.ofMinutes(1);
+  static final Duration WAIT_TIMEOUT = Duration.ofMinutes(1);
 
   private final VirtualTime time;
   private final long seed;
@@ -225,6 +225,16 @@ public final class TestCluster<C, R, S extends StateMachine<C, R>> implements Au
     time.at(time.now() + nanos, task);
   }
 
+  /** Runs a task soon, and outside of all servers, so that it may wait for the cluster. */
+  void runAside(Runnable task) {
+    time.aside(task);
+  }
+
+  /** Throws if the cluster has called the calling code. */
+  void requireMayWait() {
+    time.requireMayWait();
+  }
+
   /** Returns the state machine of a running server. */
   public S stateMachine(NodeId id) {
     return servers.stateMachine(id);
@@ -259,7 +269,7 @@ public final class TestCluster<C, R, S extends StateMachine<C, R>> implements Au
       return future.join();
     } catch (CompletionException e) {
       if (e.getCause() instanceof RuntimeException cause) {
-        throw cause;
+        throw RaftException.forCaller(cause);
       }
       throw e;
     }
@@ -293,9 +303,14 @@ public final class TestCluster<C, R, S extends StateMachine<C, R>> implements Au
    *     message contains the seed and the status of each server
    */
   public void runUntil(BooleanSupplier condition) {
-    if (!runUntil(condition, WAIT_TIMEOUT)) {
+    require(condition, WAIT_TIMEOUT);
+  }
+
+  /** Waits until a condition is true, and fails the test after this time. */
+  void require(BooleanSupplier condition, Duration longest) {
+    if (!runUntil(condition, longest)) {
       throw new AssertionError(
-          "the condition is still false after " + WAIT_TIMEOUT.toSeconds() + " s; " + this);
+          "the condition is still false after " + longest.toSeconds() + " s; " + this);
     }
   }
 

@@ -9,12 +9,14 @@ import io.quorate.Indexed;
 import io.quorate.LeaderService;
 import io.quorate.Leadership;
 import io.quorate.NodeStoppedException;
+import io.quorate.RaftException;
 import io.quorate.RaftMetrics;
 import io.quorate.RaftNode;
 import io.quorate.RaftStatus;
 import io.quorate.RaftUsage;
 import io.quorate.ReadConsistency;
 import io.quorate.backup.Backup;
+import io.quorate.concurrent.WaitCheck;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
@@ -31,9 +33,15 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** A node of a {@link TestCluster}. A test can wait for its futures. */
-record TestNode<C, R>(RaftNode<C, R> node, TestCluster<C, R, ?> cluster) implements RaftNode<C, R> {
+record TestNode<C, R>(RaftNode<C, R> node, TestCluster<C, R, ?> cluster)
+    implements RaftNode<C, R>, WaitCheck {
   private <T> CompletableFuture<T> virtual(CompletableFuture<T> future) {
     return VirtualFuture.of(future, cluster);
+  }
+
+  @Override
+  public void requireMayWait() {
+    cluster.requireMayWait();
   }
 
   @Override
@@ -102,7 +110,7 @@ record TestNode<C, R>(RaftNode<C, R> node, TestCluster<C, R, ?> cluster) impleme
   @Override
   public <T> CompletableFuture<Optional<T>> readWhen(
       Supplier<Optional<T>> condition, Duration timeout) {
-    return virtual(node.readWhen(condition, timeout));
+    return VirtualFuture.ofWatch(node.readWhen(condition, timeout), cluster, timeout);
   }
 
   @Override
@@ -242,7 +250,7 @@ record TestNode<C, R>(RaftNode<C, R> node, TestCluster<C, R, ?> cluster) impleme
   private boolean isReady() {
     String reason = status().stopReason();
     if (reason != null) {
-      throw new NodeStoppedException(reason);
+      throw RaftException.forCaller(new NodeStoppedException(reason));
     }
     return health().ready();
   }

@@ -14,19 +14,35 @@ import org.jspecify.annotations.Nullable;
  * only thread would wait for itself.
  */
 final class VirtualFuture<T> extends CompletableFuture<T> {
+  /** A test that waits longer for a watch would seem to hang, because no heartbeat is skipped. */
+  private static final Duration LONGEST_WATCH = Duration.ofHours(1);
+
   private final TestCluster<?, ?, ?> cluster;
+
+  /** Virtual time after which a wait fails the test. */
+  private final Duration patience;
 
   /** The future of the node, or null if this one depends on another virtual future. */
   private final @Nullable CompletableFuture<T> source;
 
-  private VirtualFuture(TestCluster<?, ?, ?> cluster, @Nullable CompletableFuture<T> source) {
+  private VirtualFuture(
+      TestCluster<?, ?, ?> cluster, Duration patience, @Nullable CompletableFuture<T> source) {
+    this.patience = patience;
     this.cluster = cluster;
     this.source = source;
   }
 
   /** Returns a future that completes like this one. */
   static <T> CompletableFuture<T> of(CompletableFuture<T> future, TestCluster<?, ?, ?> cluster) {
-    VirtualFuture<T> virtual = new VirtualFuture<>(cluster, future);
+    return ofWatch(future, cluster, Duration.ZERO);
+  }
+
+  /** Returns a future that completes like this one, which may wait for this time by design. */
+  static <T> CompletableFuture<T> ofWatch(
+      CompletableFuture<T> future, TestCluster<?, ?, ?> cluster, Duration wait) {
+    Duration expected = wait.compareTo(LONGEST_WATCH) < 0 ? wait : LONGEST_WATCH;
+    VirtualFuture<T> virtual =
+        new VirtualFuture<>(cluster, TestCluster.WAIT_TIMEOUT.plus(expected), future);
     CompletableFuture<?> unused = future.whenComplete((result, failure) -> {
       if (failure == null) {
         virtual.complete(result);
@@ -39,13 +55,16 @@ final class VirtualFuture<T> extends CompletableFuture<T> {
 
   @Override
   public <U> CompletableFuture<U> newIncompleteFuture() {
-    return new VirtualFuture<>(cluster, null);
+    return new VirtualFuture<>(cluster, patience, null);
   }
 
-  /** Runs asynchronous stages on the only thread, so that a seed repeats its run. */
+  /**
+   * Runs asynchronous stages on the only thread, so that a seed repeats its run. They may wait, as
+   * they may on a real server.
+   */
   @Override
   public Executor defaultExecutor() {
-    return task -> cluster.schedule(0, task);
+    return cluster::runAside;
   }
 
   @Override
@@ -66,13 +85,13 @@ final class VirtualFuture<T> extends CompletableFuture<T> {
 
   @Override
   public T join() {
-    cluster.runUntil(this::isDone);
+    cluster.require(this::isDone, patience);
     return super.join();
   }
 
   @Override
   public T get() throws InterruptedException, ExecutionException {
-    cluster.runUntil(this::isDone);
+    cluster.require(this::isDone, patience);
     return super.get();
   }
 

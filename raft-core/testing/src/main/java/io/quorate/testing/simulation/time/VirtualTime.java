@@ -38,16 +38,29 @@ public final class VirtualTime {
     events.add(new Event(Math.max(time, now), scheduled, action));
   }
 
+  /** Schedules an action for now that may call {@link #step}, because it belongs to no server. */
+  public void aside(Runnable action) {
+    at(now, () -> {
+      isStepping = false;
+      action.run();
+    });
+  }
+
+  /** Throws an {@link IllegalStateException} if the caller must not call {@link #step}. */
+  public void requireMayWait() {
+    if (isStepping) {
+      throw new IllegalStateException(CANNOT_WAIT);
+    }
+  }
+
   /**
    * Runs the next action if it is due by {@code limit}. Otherwise moves the time to the limit and
    * returns false.
    *
-   * @throws IllegalStateException if an action calls this method
+   * @throws IllegalStateException if an action calls this method, unless it runs {@link #aside}
    */
   public boolean step(long limit) {
-    if (isStepping) {
-      throw new IllegalStateException(CANNOT_WAIT);
-    }
+    requireMayWait();
     Event next = events.peek();
     if (next == null || next.at > limit) {
       now = Math.max(now, limit);
