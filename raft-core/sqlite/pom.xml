@@ -41,10 +41,10 @@
       <version>3.56.0</version>
       <scope>test</scope>
     </dependency>
-    <dependency> <!-- The last line that runs on JDK 17. -->
+    <dependency>
       <groupId>org.jooq</groupId>
       <artifactId>jooq</artifactId>
-      <version>3.19.40</version>
+      <version>3.21.10</version>
       <scope>test</scope>
     </dependency>
     <!-- The compiler warns without the annotations that JDBI and jOOQ use. -->

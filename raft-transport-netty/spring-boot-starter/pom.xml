@@ -146,7 +146,7 @@
     <dependency>
       <groupId>net.javacrumbs.shedlock</groupId>
       <artifactId>shedlock-spring</artifactId>
-      <version>${shedlock.version}</version>
+      <version>7.12.0</version>
       <scope>test</scope>
     </dependency>
     <dependency> <!-- Later releases of ShedLock do not publish their test kit. -->
