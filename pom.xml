@@ -76,8 +76,7 @@
     <jackson.version>2.23.1</jackson.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <micrometer.version>1.18.1</micrometer.version>
-    <spring-boot-3.version>3.5.16</spring-boot-3.version>
-    <spring-boot-4.version>4.2.1</spring-boot-4.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
     <picocli.version>4.7.7</picocli.version>
     <shedlock.version>7.13.0</shedlock.version>
 
@@ -756,7 +755,7 @@
     </profile>
 
     <profile>
-      <!-- The example of the Spring Boot starter, and the starter's tests on Boot 4. -->
+      <!-- The example of the Spring Boot starter. -->
       <id>spring</id>
       <modules>
         <module>raft-examples/jobs</module>

@@ -53,12 +53,6 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <dependency> <!-- The compiler warns about Spring's annotations without it. -->
-      <groupId>com.google.code.findbugs</groupId>
-      <artifactId>jsr305</artifactId>
-      <version>3.0.2</version>
-      <scope>provided</scope>
-    </dependency>
     <dependency>
       <groupId>org.hdrhistogram</groupId>
       <artifactId>HdrHistogram</artifactId>

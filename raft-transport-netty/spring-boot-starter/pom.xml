@@ -13,14 +13,11 @@
 
   <artifactId>quorate-spring-boot-starter</artifactId>
   <name>Quorate Spring Boot Starter</name>
-  <description>Runs Quorate in an application with Spring Boot 3.5 or 4.</description>
+  <description>Runs Quorate in an application with Spring Boot 4.</description>
 
   <properties>
     <!-- Each fork would load Spring again. -->
     <forkCount>1</forkCount>
-    <!-- The profiles below add the tests on Boot 4. -->
-    <boot-4.phase>none</boot-4.phase>
-    <boot-4.excludedGroups>${excludedGroups}</boot-4.excludedGroups>
   </properties>
 
   <dependencyManagement>
@@ -42,7 +39,7 @@
       <dependency>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-dependencies</artifactId>
-        <version>${spring-boot-3.version}</version>
+        <version>${spring-boot.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -96,13 +93,7 @@
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter-web</artifactId>
-      <scope>provided</scope>
-    </dependency>
-    <dependency> <!-- Boot 4 has its health indicators here. -->
-      <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-health</artifactId>
-      <version>${spring-boot-4.version}</version>
+      <artifactId>spring-boot-starter-webmvc</artifactId>
       <scope>provided</scope>
     </dependency>
     <dependency>
@@ -114,12 +105,6 @@
       <groupId>net.javacrumbs.shedlock</groupId>
       <artifactId>shedlock-core</artifactId>
       <version>${shedlock.version}</version>
-      <scope>provided</scope>
-    </dependency>
-    <dependency> <!-- The compiler warns about Spring's annotations without it. -->
-      <groupId>com.google.code.findbugs</groupId>
-      <artifactId>jsr305</artifactId>
-      <version>3.0.2</version>
       <scope>provided</scope>
     </dependency>
 
@@ -185,79 +170,12 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-test</id>
-            <configuration>
-              <classpathDependencyExcludes>
-                <exclude>org.slf4j:slf4j-simple</exclude>
-                <exclude>org.springframework.boot:spring-boot-health</exclude>
-              </classpathDependencyExcludes>
-              <systemPropertyVariables>
-                <expected.boot>${spring-boot-3.version}</expected.boot>
-              </systemPropertyVariables>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- Runs the same classes again. Without a phase, it does not download Boot 4 either. -->
-            <id>boot-4</id>
-            <phase>${boot-4.phase}</phase>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <reportNameSuffix>boot-4</reportNameSuffix>
-              <excludedGroups>${boot-4.excludedGroups}</excludedGroups>
-              <classpathDependencyExcludes>
-                <exclude>org.slf4j:slf4j-simple</exclude>
-                <exclude>org.springframework:*</exclude>
-                <exclude>org.springframework.boot:*</exclude>
-                <exclude>org.apache.tomcat.embed:*</exclude>
-                <exclude>org.apache.logging.log4j:*</exclude>
-                <exclude>ch.qos.logback:*</exclude>
-                <exclude>io.micrometer:*</exclude>
-                <exclude>jakarta.annotation:*</exclude>
-                <exclude>org.yaml:*</exclude>
-              </classpathDependencyExcludes>
-              <additionalClasspathDependencies>
-                <dependency>
-                  <groupId>org.springframework.boot</groupId>
-                  <artifactId>spring-boot-starter-webmvc</artifactId>
-                  <version>${spring-boot-4.version}</version>
-                </dependency>
-                <dependency>
-                  <groupId>org.springframework.boot</groupId>
-                  <artifactId>spring-boot-starter-actuator</artifactId>
-                  <version>${spring-boot-4.version}</version>
-                </dependency>
-                <dependency>
-                  <groupId>org.springframework.boot</groupId>
-                  <artifactId>spring-boot-test</artifactId>
-                  <version>${spring-boot-4.version}</version>
-                </dependency>
-              </additionalClasspathDependencies>
-              <systemPropertyVariables>
-                <expected.boot>${spring-boot-4.version}</expected.boot>
-              </systemPropertyVariables>
-            </configuration>
-          </execution>
-        </executions>
+        <configuration>
+          <classpathDependencyExcludes>
+            <exclude>org.slf4j:slf4j-simple</exclude>
+          </classpathDependencyExcludes>
+        </configuration>
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>spring</id>
-      <properties>
-        <boot-4.phase>test</boot-4.phase>
-      </properties>
-    </profile>
-    <profile>
-      <id>thorough</id>
-      <properties>
-        <boot-4.phase>test</boot-4.phase>
-      </properties>
-    </profile>
-  </profiles>
 </project>

@@ -10,15 +10,13 @@ import java.util.function.Supplier;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Lazy;
 
-/**
- * The health indicator and the meters. Boot 4 has moved the classes for health, so each line of
- * Boot has its own indicator.
- */
+/** The health indicator and the meters. */
 final class ActuatorConfiguration {
   private static final String INDICATOR = "quorateHealthIndicator";
 
@@ -35,29 +33,9 @@ final class ActuatorConfiguration {
     return () -> HealthReport.ofServer(own, settings);
   }
 
-  @ConditionalOnClass(name = "org.springframework.boot.actuate.health.HealthIndicator")
-  @Conditional(IfHealthIsOn.class)
-  static final class Boot3Health {
-    @Bean(INDICATOR)
-    @Lazy(false)
-    @ConditionalOnMissingBean(name = INDICATOR)
-    org.springframework.boot.actuate.health.HealthIndicator indicator(
-        Optional<RaftServer> server,
-        ObjectProvider<Structures> structures,
-        StarterSettings settings) {
-      Supplier<HealthReport> reports = reports(server, structures, settings);
-      return () -> {
-        HealthReport report = reports.get();
-        return org.springframework.boot.actuate.health.Health.status(report.status())
-            .withDetails(report.details())
-            .build();
-      };
-    }
-  }
-
   @ConditionalOnClass(HealthIndicator.class)
   @Conditional(IfHealthIsOn.class)
-  static final class Boot4Health {
+  static final class Indicator {
     @Bean(INDICATOR)
     @Lazy(false)
     @ConditionalOnMissingBean(name = INDICATOR)
@@ -68,7 +46,7 @@ final class ActuatorConfiguration {
       Supplier<HealthReport> reports = reports(server, structures, settings);
       return () -> {
         HealthReport report = reports.get();
-        return org.springframework.boot.health.contributor.Health.status(report.status())
+        return Health.status(report.status())
             .withDetails(report.details())
             .build();
       };

@@ -38,25 +38,18 @@ import org.springframework.web.util.WebUtils;
  * alone would lack the members of an application's own controller.
  */
 final class ErrorPage {
-  private static final String BOOT_3 = "org.springframework.boot.web.servlet.error.ErrorController";
-  private static final String BOOT_4 = "org.springframework.boot.webmvc.error.ErrorController";
+  private static final String CONTROLLER = "org.springframework.boot.webmvc.error.ErrorController";
   private static final String JSON = "application/json";
 
   /** Null if the application has no error page. */
   private final @Nullable String path;
 
   ErrorPage(ApplicationContext context) {
-    String key = hasBean(context, BOOT_4)
-        ? "spring.web.error.path"
-        : hasBean(context, BOOT_3) ? "server.error.path" : null;
     Environment properties = context.getEnvironment();
     String prefix = properties.getProperty("spring.mvc.servlet.path", "").replaceFirst("/$", "");
-    path = key == null
-        ? null
-        : prefix
-            + properties
-                .getProperty(key, properties.getProperty("error.path", "/error"))
-                .replaceFirst("^/?", "/");
+    String page = properties.getProperty(
+        "spring.web.error.path", properties.getProperty("error.path", "/error"));
+    path = hasBean(context, CONTROLLER) ? prefix + page.replaceFirst("^/?", "/") : null;
   }
 
   private static boolean hasBean(ApplicationContext context, String type) {

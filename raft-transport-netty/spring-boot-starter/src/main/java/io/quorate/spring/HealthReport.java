@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
-/** The answer of the health indicator, for both lines of Boot. */
+/** The answer of the health indicator. */
 record HealthReport(String status, Map<String, Object> details) {
   static HealthReport ofServer(RaftServer server, StarterSettings settings) {
     Health health = server.health();

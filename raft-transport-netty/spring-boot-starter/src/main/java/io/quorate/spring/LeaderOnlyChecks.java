@@ -146,7 +146,7 @@ final class LeaderOnlyChecks {
                 ContextRefreshedEvent.class,
                 ContextStartedEvent.class)
             .anyMatch(start -> start.isAssignableFrom(event))
-        || event.getName().endsWith("WebServerInitializedEvent"); // Boot 4 has moved these.
+        || event.getName().endsWith("WebServerInitializedEvent"); // Its jar is optional.
   }
 
   private static boolean isOneTime(Scheduled scheduled) {

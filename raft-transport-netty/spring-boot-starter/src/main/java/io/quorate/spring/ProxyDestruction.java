@@ -13,7 +13,7 @@ import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProc
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Cancels the scheduled tasks of a destroyed bean that has a proxy for {@link LeaderOnly}. Spring 6
+ * Cancels the scheduled tasks of a destroyed bean that has a proxy for {@link LeaderOnly}. Boot 4.0.0
  * files the tasks under the proxy, but announces the destruction with the bean behind it. This
  * post-processor has no order, so it sees a bean with its proxy.
  */

@@ -10,6 +10,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.AbstractBeanFactory;
+import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -39,8 +40,7 @@ import org.springframework.web.servlet.HandlerMapping;
 @AutoConfiguration(before = ApplicationAvailabilityAutoConfiguration.class)
 @IfOn(StarterSettings.ENABLED)
 @Import({
-  ActuatorConfiguration.Boot3Health.class,
-  ActuatorConfiguration.Boot4Health.class,
+  ActuatorConfiguration.Indicator.class,
   ActuatorConfiguration.Meters.class,
   ShedLockConfiguration.class,
   QuorateAutoConfiguration.WebMvc.class
@@ -56,8 +56,18 @@ public final class QuorateAutoConfiguration {
 
   QuorateAutoConfiguration() {}
 
+  /** Boot 3 would start without the health indicator and the members of the error page. */
+  static void checkBoot(String version) {
+    if (version.startsWith("3.")) {
+      throw new SetupException(
+          "Quorate's starter cannot run with Spring Boot " + version + ".",
+          "Upgrade to Spring Boot 4.");
+    }
+  }
+
   @Bean
   static NodeRegistrar quorateNodeRegistrar() {
+    checkBoot(SpringBootVersion.getVersion()); // Spring creates this bean before the server.
     return new NodeRegistrar();
   }
 

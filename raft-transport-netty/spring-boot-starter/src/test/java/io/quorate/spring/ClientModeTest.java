@@ -22,11 +22,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;
-import org.springframework.test.util.ReflectionTestUtils;
 
 /** Applications that are the clients of another one. */
 class ClientModeTest {
@@ -50,11 +50,8 @@ class ClientModeTest {
     return application.getBean(Cleanup.class).runs();
   }
 
-  /** The two lines of Boot share no type for health. */
   private static String health(ApplicationContext application) {
-    Object health =
-        ReflectionTestUtils.invokeMethod(application.getBean("quorateHealthIndicator"), "health");
-    return health.toString();
+    return application.getBean("quorateHealthIndicator", HealthIndicator.class).health().toString();
   }
 
   @Test

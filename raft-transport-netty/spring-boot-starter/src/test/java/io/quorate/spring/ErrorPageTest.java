@@ -12,37 +12,28 @@ import io.quorate.OverloadedException;
 import jakarta.servlet.RequestDispatcher;
 import jakarta.servlet.http.HttpServletRequest;
 import java.net.http.HttpResponse;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.springframework.aop.framework.ProxyFactory;
-import org.springframework.beans.factory.config.BeanPostProcessor;
-import org.springframework.beans.factory.support.BeanDefinitionRegistry;
-import org.springframework.beans.factory.support.RootBeanDefinition;
-import org.springframework.boot.SpringBootVersion;
-import org.springframework.context.annotation.Import;
-import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
-import org.springframework.core.type.AnnotationMetadata;
+import org.springframework.boot.web.error.ErrorAttributeOptions;
+import org.springframework.boot.webmvc.error.DefaultErrorAttributes;
+import org.springframework.boot.webmvc.error.ErrorController;
 import org.springframework.http.HttpStatus;
 import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
 import org.springframework.test.web.servlet.setup.MockMvcBuilders;
-import org.springframework.util.ClassUtils;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.context.WebApplicationContext;
+import org.springframework.web.context.request.WebRequest;
 
 /** An answer has the problem details and the members of the application's error page. */
 @Tag("slow")
 class ErrorPageTest {
   private static final String[] DETAILS = {"type", "title", "status", "detail", "instance"};
-  private static final boolean IS_BOOT_3 = SpringBootVersion.getVersion().startsWith("3.");
-  private static final String ERROR = IS_BOOT_3 ? "server.error." : "spring.web.error.";
 
   @RegisterExtension
   final Applications applications = new Applications();
@@ -65,32 +56,13 @@ class ErrorPageTest {
     }
   }
 
-  /** Returns a type that the two lines of Boot have in different packages. */
-  private static Class<?> ofBoot(String name) {
-    return ClassUtils.resolveClassName(
-        "org.springframework.boot." + (IS_BOOT_3 ? "web.servlet" : "webmvc") + ".error." + name,
-        null);
-  }
-
   /** Adds a member to Boot's error attributes. */
-  static class HouseStyle implements BeanPostProcessor {
+  static class HouseStyle extends DefaultErrorAttributes {
     @Override
-    public Object postProcessAfterInitialization(Object bean, String name) {
-      if (!ofBoot("ErrorAttributes").isInstance(bean)) {
-        return bean;
-      }
-      ProxyFactory proxy = new ProxyFactory(bean);
-      proxy.setProxyTargetClass(true);
-      proxy.addAdvice((MethodInterceptor) call -> {
-        Object result = call.proceed();
-        if (!(result instanceof Map<?, ?> attributes)) {
-          return result;
-        }
-        Map<Object, Object> all = new LinkedHashMap<>(attributes);
-        all.put("code", "É" + all.get("status"));
-        return all;
-      });
-      return proxy.getProxy();
+    public Map<String, Object> getErrorAttributes(WebRequest request, ErrorAttributeOptions options) {
+      Map<String, Object> all = super.getErrorAttributes(request, options);
+      all.put("code", "É" + all.get("status"));
+      return all;
     }
   }
 
@@ -110,8 +82,8 @@ class ErrorPageTest {
         List.of(Applications.Web.class, Failing.class, HouseStyle.class),
         "server.servlet.context-path=/shop",
         "spring.mvc.servlet.path=/api",
-        ERROR + "path=/oops",
-        ERROR + "include-message=always");
+        "spring.web.error.path=/oops",
+        "spring.web.error.include-message=always");
     Map<Integer, String> messages = Map.of(500, "a bug", 503, "full", 504, "timeout");
     for (String accept :
         List.of("*/*", "application/json", "application/problem+json", "text/csv")) {
@@ -138,8 +110,7 @@ class ErrorPageTest {
   record Fault(Object fault, String title) {}
 
   @RestController
-  @Import(Marker.class)
-  static class OwnPage {
+  static class OwnPage implements ErrorController {
     @RequestMapping("/error")
     Object error(HttpServletRequest request) {
       return switch (String.valueOf(request.getParameter("page"))) {
@@ -147,17 +118,6 @@ class ErrorPageTest {
         case "fails" -> throw new OverloadedException("the page needs the cluster too");
         default -> new Fault(request.getAttribute(RequestDispatcher.ERROR_STATUS_CODE), "Sorry");
       };
-    }
-  }
-
-  /** Defines a bean that is an {@code ErrorController}, so that Boot defines no page. */
-  static class Marker implements ImportBeanDefinitionRegistrar {
-    @Override
-    public void registerBeanDefinitions(AnnotationMetadata any, BeanDefinitionRegistry registry) {
-      RootBeanDefinition marker = new RootBeanDefinition(ofBoot("ErrorController"));
-      marker.setInstanceSupplier(() ->
-          ProxyFactory.getProxy(ofBoot("ErrorController"), (MethodInterceptor) call -> "marker"));
-      registry.registerBeanDefinition("marker", marker);
     }
   }
 

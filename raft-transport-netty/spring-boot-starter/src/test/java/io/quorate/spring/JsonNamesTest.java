@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A class reads what it writes with the naming annotations of Jackson 2 and of Jackson 3. */
@@ -31,7 +30,7 @@ class JsonNamesTest {
   private static final String WITH_JACKSON_3 = "{'@type':'Deposit','amountInCents':5,'to':'a',"
       + "'byKind':{'DIRECT_DEBIT':'DIRECT_DEBIT'},'extraData':{'createdAt':1,'freeText':'b'}}";
 
-  /** The classes below, after their imports have moved. Only Boot 4 can compile them. */
+  /** The classes below, after their imports have moved. */
   private static final String MOVED = """
       import com.fasterxml.jackson.annotation.JsonProperty;
       import java.util.Map;
@@ -93,7 +92,6 @@ class JsonNamesTest {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "expected.boot", matches = "4.*")
   void withJackson3(@TempDir Path classes) throws Exception {
     Path source = Files.writeString(classes.resolve("Moved.java"), MOVED);
     assertThat(ToolProvider.getSystemJavaCompiler()

@@ -35,6 +35,7 @@ class ModulePathTest {
         requires io.quorate.structures;
         requires io.quorate.transport.netty;
         requires java.sql;
+        requires org.apache.commons.logging; // Spring's automatic modules cannot require it.
         requires spring.beans;
         requires spring.boot;
         requires spring.boot.autoconfigure;
@@ -109,11 +110,8 @@ class ModulePathTest {
     String path = Stream.concat(own, others)
         .map(Path::toString)
         .collect(joining(File.pathSeparator, starterJar() + File.pathSeparator, ""));
-    // Spring 7 needs this explicit module, which its own automatic ones cannot require.
-    String logging =
-        path.contains("commons-logging-") ? "requires org.apache.commons.logging;" : "";
     Path module = Files.writeString(
-        directory.resolve("module-info.java"), MODULE.formatted(logging + requires));
+        directory.resolve("module-info.java"), MODULE.formatted(requires));
     Path source = Files.writeString(directory.resolve("App.java"), APPLICATION.formatted(beans));
     Path classes = directory.resolve("classes");
     runTool("javac", "-proc:none", "-p", path, "-d", classes, module, source);

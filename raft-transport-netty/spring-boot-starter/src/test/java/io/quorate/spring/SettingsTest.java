@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.env.YamlPropertySourceLoader;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
@@ -64,8 +63,9 @@ class SettingsTest {
   }
 
   @Test
-  void runsOnTheVersionOfBootThatTheBuildNames() {
-    assertThat(SpringBootVersion.getVersion()).startsWith(System.getProperty("expected.boot", ""));
+  void refusesBoot3() {
+    assertThatThrownBy(() -> QuorateAutoConfiguration.checkBoot("3.5.16"))
+        .hasMessageContainingAll("Spring Boot 3.5.16", "Upgrade to Spring Boot 4");
   }
 
   @Test
