@@ -42,8 +42,6 @@
   <!-- The demo needs only these. The profile "all-modules" has the others. -->
   <modules>
     <module>raft-core</module>
-    <module>raft-transport-netty/libraries/jars</module>
-    <module>raft-transport-netty/libraries</module>
     <module>raft-transport-netty</module>
     <module>raft-examples</module>
   </modules>
@@ -62,8 +60,6 @@
     <slf4j.version>2.0.20</slf4j.version>
     <!-- Some patches lack native jars for some platforms. Check that all of them exist before an update. -->
     <netty.version>4.2.22.Final</netty.version>
-    <!-- The profile "thorough" also tests the transport with the oldest supported version. -->
-    <oldest.netty.version>4.1.50.Final</oldest.netty.version>
     <!-- Generated code does not run with a protobuf-java that is older than its protoc. So protoc has
          the oldest supported version. Users get protobuf.version unless their build chooses another. -->
     <protobuf.version>4.37.1</protobuf.version>

@@ -30,10 +30,43 @@
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
     </dependency>
-    <dependency> <!-- Netty. That POM explains why this one must not declare it. -->
-      <groupId>io.quorate</groupId>
-      <artifactId>raft-netty-libraries</artifactId>
-      <version>${project.version}</version>
+    <!-- Maven chooses the version of each jar by the nearest declaration. If netty-handler brought the
+         others, a library that is listed before Quorate could put older ones underneath it. -->
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-common</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-buffer</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-transport</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-codec-base</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-handler</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-transport-classes-epoll</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-transport-native-epoll</artifactId>
+      <classifier>linux-x86_64</classifier>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-transport-native-epoll</artifactId>
+      <classifier>linux-aarch_64</classifier>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -159,81 +192,6 @@
           <scope>test</scope>
         </dependency>
       </dependencies>
-    </profile>
-    <profile>
-      <!-- Runs the main tests again, with the oldest supported Netty and protobuf. -->
-      <id>thorough</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>oldest-libraries</id>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <useModulePath>false</useModulePath>
-                  <argLine>${test.compiler} ${test.jvm} --enable-native-access=${native.modules}</argLine>
-                  <reportNameSuffix>oldest</reportNameSuffix>
-                  <includes combine.self="override">
-                    <include>*ContractTest</include>
-                    <include>Tls*Test</include>
-                    <include>EventLoopsTest</include>
-                    <include>LibrariesTest</include>
-                    <include>RedeploymentTest</include>
-                    <include>NettyTransportTest</include>
-                    <include>RaftClientTest</include>
-                    <include>ClientAdministrationTest</include>
-                    <include>DialerTest</include>
-                    <include>Frame*Test</include>
-                    <include>Handshake*Test</include>
-                    <include>MessageFrames*</include>
-                    <include>NetworkFormatTest</include>
-                  </includes>
-                  <classpathDependencyExcludes>
-                    <exclude>com.google.protobuf:protobuf-java</exclude>
-                    <exclude>io.netty:netty-common</exclude>
-                    <exclude>io.netty:netty-buffer</exclude>
-                    <exclude>io.netty:netty-resolver</exclude>
-                    <exclude>io.netty:netty-transport</exclude>
-                    <exclude>io.netty:netty-codec-base</exclude>
-                    <exclude>io.netty:netty-handler</exclude>
-                    <exclude>io.netty:netty-transport-native-unix-common</exclude>
-                    <exclude>io.netty:netty-transport-classes-epoll</exclude>
-                    <exclude>io.netty:netty-transport-native-epoll</exclude>
-                  </classpathDependencyExcludes>
-                  <additionalClasspathDependencies>
-                    <dependency>
-                      <groupId>com.google.protobuf</groupId>
-                      <artifactId>protobuf-java</artifactId>
-                      <version>${protoc.version}</version>
-                    </dependency>
-                    <dependency>
-                      <groupId>io.netty</groupId>
-                      <artifactId>netty-handler</artifactId>
-                      <version>${oldest.netty.version}</version>
-                    </dependency>
-                    <dependency>
-                      <groupId>io.netty</groupId>
-                      <artifactId>netty-transport-native-epoll</artifactId>
-                      <version>${oldest.netty.version}</version>
-                      <classifier>linux-x86_64</classifier>
-                    </dependency>
-                  </additionalClasspathDependencies>
-                  <systemPropertyVariables>
-                    <quorate.thorough>false</quorate.thorough>
-                    <expected.netty>${oldest.netty.version}</expected.netty>
-                    <expected.protobuf>${protoc.version}</expected.protobuf>
-                  </systemPropertyVariables>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
   </profiles>
 </project>

@@ -93,6 +93,7 @@
         <configuration>
           <systemPropertyVariables>
             <quorate.version>${project.version}</quorate.version>
+            <spring-boot.version>${spring-boot.version}</spring-boot.version>
             <maven.home>${maven.home}</maven.home>
             <maven.repository>${settings.localRepository}</maven.repository>
             <maven.settings>${session.request.userSettingsFile.path}</maven.settings>

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * they need to wake no further thread. One task of that thread runs all workers that wait for it,
  * in one {@link WakeupBatch}.
  *
- * <p>With Netty 4.2, the thread runs the waiting tasks and only one further one before it reads its
+ * <p>With Netty, the thread runs the waiting tasks and only one further one before it reads its
  * sockets, so that new commands do not keep acknowledgements waiting.
  *
  * <p>Sending from the log writer's thread was rejected, because Netty may close the socket

@@ -27,9 +27,8 @@ final class InstalledBuild implements AutoCloseable {
   private static final Map<String, String> JARS = Map.of(
       "raft-core", "raft-core",
       "raft-json", "raft-core/json",
+      "raft-rehearsal", "raft-core/rehearsal",
       "raft-testing", "raft-core/testing",
-      "raft-netty-jars", "raft-transport-netty/libraries/jars",
-      "raft-netty-libraries", "raft-transport-netty/libraries",
       "raft-transport-netty", "raft-transport-netty");
 
   final String version = "0.0.0-test" + UUID.randomUUID().toString().substring(0, 8);

@@ -64,28 +64,17 @@ final class Project {
   /** Lists dependencies, each as {@code group:artifact:version}, before or after Quorate. */
   Project dependOn(Order order, String... coordinates) {
     String added =
-        Stream.of(coordinates).map(each -> dependency(each, "")).collect(Collectors.joining());
+        Stream.of(coordinates).map(Project::dependency).collect(Collectors.joining());
     pom = order == Order.QUORATE_FIRST
         ? replace(pom, "</dependencies>", added + "</dependencies>")
         : replace(pom, "<dependencies>", "<dependencies>" + added);
     return this;
   }
 
-  /** Imports a BOM. Call this method after {@link #dependOn}. */
-  Project importBom(String coordinates) {
-    pom = replace(
-        pom,
-        "</project>",
-        "<dependencyManagement><dependencies>"
-            + dependency(coordinates, "<type>pom</type><scope>import</scope>")
-            + "</dependencies></dependencyManagement></project>");
-    return this;
-  }
-
-  private static String dependency(String coordinates, String more) {
+  private static String dependency(String coordinates) {
     String[] parts = coordinates.split(":", -1);
-    return "<dependency><groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version>%s</dependency>"
-        .formatted(parts[0], parts[1], parts[2], more);
+    return "<dependency><groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version></dependency>"
+        .formatted(parts[0], parts[1], parts[2]);
   }
 
   /** Replaces the POM with that of a Spring Boot application. */

@@ -21,6 +21,7 @@ import org.w3c.dom.NodeList;
 class PublishedPomsTest {
   private static final List<String> LIBRARIES = List.of(
       "raft-core",
+      "raft-rehearsal",
       "raft-testing",
       "raft-micrometer",
       "raft-structures",
@@ -62,8 +63,7 @@ class PublishedPomsTest {
   @Test
   void noExampleOrTestSuiteIsPublished() {
     List<String> expected = new ArrayList<>(LIBRARIES);
-    expected.addAll(
-        List.of("quorate-parent", "raft-bom", "raft-netty-libraries", "raft-netty-jars"));
+    expected.addAll(List.of("quorate-parent", "raft-bom"));
     assertThat(POMS.keySet()).hasSameElementsAs(expected);
   }
 

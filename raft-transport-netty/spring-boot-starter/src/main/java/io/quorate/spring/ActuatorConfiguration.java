@@ -46,9 +46,7 @@ final class ActuatorConfiguration {
       Supplier<HealthReport> reports = reports(server, structures, settings);
       return () -> {
         HealthReport report = reports.get();
-        return Health.status(report.status())
-            .withDetails(report.details())
-            .build();
+        return Health.status(report.status()).withDetails(report.details()).build();
       };
     }
   }

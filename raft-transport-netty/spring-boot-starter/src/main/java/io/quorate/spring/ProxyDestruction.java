@@ -13,9 +13,9 @@ import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProc
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Cancels the scheduled tasks of a destroyed bean that has a proxy for {@link LeaderOnly}. Boot 4.0.0
- * files the tasks under the proxy, but announces the destruction with the bean behind it. This
- * post-processor has no order, so it sees a bean with its proxy.
+ * Cancels the scheduled tasks of a destroyed bean that has a proxy for {@link LeaderOnly}. Boot
+ * 4.0.0 files the tasks under the proxy, but announces the destruction with the bean behind it.
+ * This post-processor has no order, so it sees a bean with its proxy.
  */
 final class ProxyDestruction implements DestructionAwareBeanPostProcessor {
   private final AbstractBeanFactory beans;

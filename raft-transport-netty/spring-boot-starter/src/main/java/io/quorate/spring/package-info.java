@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The Spring Boot starter, for Boot 4. A {@link io.quorate.StateMachine} bean and the
- * properties {@code quorate.*} give a running {@link io.quorate.RaftNode}; see
+ * The Spring Boot starter, for Boot 4. A {@link io.quorate.StateMachine} bean and the properties
+ * {@code quorate.*} give a running {@link io.quorate.RaftNode}; see
  * {@link io.quorate.spring.QuorateAutoConfiguration}.
  *
  * <pre>{@code

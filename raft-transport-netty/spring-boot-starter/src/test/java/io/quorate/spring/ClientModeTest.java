@@ -51,7 +51,10 @@ class ClientModeTest {
   }
 
   private static String health(ApplicationContext application) {
-    return application.getBean("quorateHealthIndicator", HealthIndicator.class).health().toString();
+    return application
+        .getBean("quorateHealthIndicator", HealthIndicator.class)
+        .health()
+        .toString();
   }
 
   @Test

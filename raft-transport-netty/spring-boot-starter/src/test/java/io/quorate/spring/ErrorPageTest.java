@@ -59,7 +59,8 @@ class ErrorPageTest {
   /** Adds a member to Boot's error attributes. */
   static class HouseStyle extends DefaultErrorAttributes {
     @Override
-    public Map<String, Object> getErrorAttributes(WebRequest request, ErrorAttributeOptions options) {
+    public Map<String, Object> getErrorAttributes(
+        WebRequest request, ErrorAttributeOptions options) {
       Map<String, Object> all = super.getErrorAttributes(request, options);
       all.put("code", "É" + all.get("status"));
       return all;

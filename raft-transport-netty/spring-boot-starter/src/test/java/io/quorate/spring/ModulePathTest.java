@@ -110,8 +110,8 @@ class ModulePathTest {
     String path = Stream.concat(own, others)
         .map(Path::toString)
         .collect(joining(File.pathSeparator, starterJar() + File.pathSeparator, ""));
-    Path module = Files.writeString(
-        directory.resolve("module-info.java"), MODULE.formatted(requires));
+    Path module =
+        Files.writeString(directory.resolve("module-info.java"), MODULE.formatted(requires));
     Path source = Files.writeString(directory.resolve("App.java"), APPLICATION.formatted(beans));
     Path classes = directory.resolve("classes");
     runTool("javac", "-proc:none", "-p", path, "-d", classes, module, source);

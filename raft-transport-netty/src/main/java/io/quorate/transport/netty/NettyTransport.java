@@ -87,11 +87,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <h2>Class loaders</h2>
  *
- * After an application has closed its transports, Quorate must not keep its class loader alive. Two
- * features would keep the loader of a Netty that is not on the JVM's own class path alive. Quorate
- * therefore uses NIO instead of epoll before Netty 4.1.100, and switches off Netty 4.2's own flight
- * recorder events if it is the first to use that Netty. {@code -Dio.netty.jfr.enabled=true} keeps
- * them.
+ * After an application has closed its transports, Quorate must not keep its class loader alive.
+ * Netty's own flight recorder events would keep the loader of a Netty that is not on the JVM's own
+ * class path alive. So Quorate switches them off if it is the first to use that Netty.
+ * {@code -Dio.netty.jfr.enabled=true} keeps them.
  *
  * <p>JDK 17 remembers the record class that it has linked last. So the loader of an application can
  * stay until other code, such as the next deployment, uses a new record class. These loaders do not

@@ -66,11 +66,6 @@ public final class ClassLoaderLeakGuard {
     }
   }
 
-  /** Returns whether Netty has a class loader that can end before the JVM does. */
-  public static boolean mayNettyBeUnloaded() {
-    return !ClassLoader.getSystemClassLoader().equals(NetUtil.class.getClassLoader());
-  }
-
   /** Returns whether Netty accepts this text as an IPv6 address. Any thread may ask. */
   public static boolean isIpV6Address(String text) {
     try {
@@ -95,22 +90,21 @@ public final class ClassLoaderLeakGuard {
   }
 
   /**
-   * Lets Netty read its settings. For its events, Netty 4.2 gives the flight recorder a listener
-   * that nobody can remove, and that keeps Netty's class loader alive. So they are switched off if
-   * that loader may be discarded, unless the user has decided otherwise.
+   * Lets Netty read its settings. For its events, Netty gives the flight recorder a listener that
+   * nobody can remove, and that keeps Netty's class loader alive. So they are switched off if that
+   * loader may be discarded, unless the user has decided otherwise.
    */
   private static synchronized void initializeNetty() throws ClassNotFoundException {
     if (isNettyInitialized) {
       return;
     }
     ClassLoader netty = NetUtil.class.getClassLoader();
+    boolean mayBeUnloaded = !ClassLoader.getSystemClassLoader().equals(netty);
     boolean switchesOff =
-        mayNettyBeUnloaded() && System.getProperties().putIfAbsent(FLIGHT_EVENTS, "false") == null;
+        mayBeUnloaded && System.getProperties().putIfAbsent(FLIGHT_EVENTS, "false") == null;
     try {
       Class.forName("io.netty.util.internal.PlatformDependent", true, netty);
       Class.forName(NetUtil.class.getName(), true, netty);
-      // In older versions it keeps an exception, and its first user would be the caller of close().
-      Class.forName("io.netty.util.concurrent.ImmediateEventExecutor", true, netty);
       isNettyInitialized = true;
     } finally {
       if (switchesOff) {

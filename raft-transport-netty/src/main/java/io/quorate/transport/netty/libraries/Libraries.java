@@ -35,7 +35,7 @@ public final class Libraries {
   private static final SafeLogger LOG = SafeLogger.of(Libraries.class);
 
   private static final String SUPPORTED_NETTY =
-      "Netty 4.1 (from 4.1.50) and 4.2, with the same version for all of its jars";
+      "Netty 4.2, with the same version for all of its jars";
   private static final String SUPPORTED_PROTOBUF = "protobuf-java 3.25 and 4.x (from 4.27.4)";
 
   private final Map<String, String> versions;
@@ -66,7 +66,7 @@ public final class Libraries {
     }
   }
 
-  /** Returns the jars of Netty that are used. Each one builds on those before it. */
+  /** Returns the jars of Netty that are used. */
   private static List<String> usedJars(boolean usesTls) {
     return usesTls
         ? List.of(COMMON, BUFFER, TRANSPORT, HANDLER)
@@ -74,17 +74,10 @@ public final class Libraries {
   }
 
   private void checkNetty(List<String> jars) throws IOException {
-    boolean isOnOlderLine = false;
     for (String jar : jars) {
       String version = versions.get(jar);
-      if (version != null) {
-        boolean isNewerLine = !isBefore(version, 4, 2, 0);
-        if (isBefore(version, 4, 1, 50)
-            || !isBefore(version, 5, 0, 0)
-            || (isNewerLine && isOnOlderLine)) {
-          throw new IOException(refusalOfNetty(jars));
-        }
-        isOnOlderLine |= !isNewerLine;
+      if (version != null && (isBefore(version, 4, 2, 0) || !isBefore(version, 5, 0, 0))) {
+        throw new IOException(refusalOfNetty(jars));
       }
     }
   }
@@ -131,12 +124,6 @@ public final class Libraries {
     return haveOneVersion(jars)
         ? null
         : "its jars differ in their versions: " + found(jars) + ". Import io.netty:netty-bom";
-  }
-
-  /** Returns whether the native library of epoll may hold on to Netty's classes for ever. */
-  public boolean mayEpollPinItsClasses() {
-    String version = versions.get(NATIVE_EPOLL);
-    return version != null && isBefore(version, 4, 1, 100);
   }
 
   private boolean haveOneVersion(List<String> jars) {

@@ -14,7 +14,6 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.DefaultSelectStrategyFactory;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.RecvByteBufAllocator;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.ChannelGroupFuture;
@@ -49,10 +48,6 @@ public final class NetworkThread {
 
   /** Number of bytes of unread answers at which this server stops reading from the other end. */
   private static final WriteBufferWaterMark ANSWERS = new WriteBufferWaterMark(256 << 10, 1 << 20);
-
-  @SuppressWarnings("deprecation") // Netty 4.1 has only this name.
-  private static final ChannelOption<RecvByteBufAllocator> RECEIVE_BUFFERS =
-      ChannelOption.RCVBUF_ALLOCATOR;
 
   private final EventLoopGroup group;
   private final EventLoop loop;
@@ -148,7 +143,7 @@ public final class NetworkThread {
         .option(ChannelOption.TCP_NODELAY, true)
         .option(ChannelOption.SO_KEEPALIVE, true)
         .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
-        .option(RECEIVE_BUFFERS, receiveBuffers())
+        .option(ChannelOption.RECVBUF_ALLOCATOR, receiveBuffers())
         .option(
             ChannelOption.WRITE_BUFFER_WATER_MARK,
             new WriteBufferWaterMark(settings.lowOutgoingBytes(), settings.highOutgoingBytes()));
@@ -168,7 +163,7 @@ public final class NetworkThread {
         .childOption(ChannelOption.TCP_NODELAY, true)
         .childOption(ChannelOption.SO_KEEPALIVE, true)
         .childOption(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
-        .childOption(RECEIVE_BUFFERS, receiveBuffers())
+        .childOption(ChannelOption.RECVBUF_ALLOCATOR, receiveBuffers())
         .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, ANSWERS)
         .childHandler(acceptor);
     ChannelFuture bound = bootstrap.bind(AddressChecks.resolve(address), address.port());

@@ -9,7 +9,6 @@ import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.quorate.text.SafeLogger;
-import io.quorate.transport.netty.libraries.ClassLoaderLeakGuard;
 import io.quorate.transport.netty.libraries.Libraries;
 import org.jspecify.annotations.Nullable;
 
@@ -39,13 +38,6 @@ public enum Sockets {
   }
 
   private static @Nullable String whyEpollDoesNotLoad() {
-    // The versions are unknown if the build has merged the jars, but the classes tell the line.
-    if (EventLoops.exists("io.netty.channel.epoll.EpollIoHandler") != EventLoops.IS_NETTY_4_2) {
-      return "its classes are missing, or belong to another line of Netty";
-    }
-    if (Libraries.PRESENT.mayEpollPinItsClasses() && ClassLoaderLeakGuard.mayNettyBeUnloaded()) {
-      return "before 4.1.100, it would keep the application's class loader alive";
-    }
     Throwable cause;
     try {
       cause = Epoll.unavailabilityCause();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
  * The network thread of a transport or a client, its queue and its sockets, and the threads for
- * work that may block. Hides the differences between Netty 4.1 and 4.2.
+ * work that may block.
  *
  * <p>Any thread may hand over work. May use {@code libraries} and {@code settings}.
  */

@@ -10,7 +10,6 @@ import io.quorate.model.NodeId;
 import io.quorate.text.Printable;
 import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.settings.TlsFiles;
-import io.quorate.transport.netty.threads.EventLoops;
 import io.quorate.transport.netty.tls.CertificateExpiry.Monitored;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -178,11 +177,10 @@ record TlsContexts(
 
   /**
    * Returns a builder that does not check host names. The handshake compares node ids instead,
-   * because servers can move. Only Netty 4.2 checks host names by default.
+   * because servers can move.
    */
   private static SslContextBuilder forClient() {
-    SslContextBuilder builder = SslContextBuilder.forClient();
-    return EventLoops.IS_NETTY_4_2 ? builder.endpointIdentificationAlgorithm(null) : builder;
+    return SslContextBuilder.forClient().endpointIdentificationAlgorithm(null);
   }
 
   private static SslProvider provider(TlsFiles files) throws IOException {

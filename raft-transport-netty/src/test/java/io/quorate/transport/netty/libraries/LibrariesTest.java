@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.quorate.transport.netty.threads.EventLoops;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -45,9 +44,9 @@ class LibrariesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "4.1.50.Final, 3.25.0",
+    "4.2.0.Final, 3.25.0",
     "4.2.0.RC1, 4.27.4",
-    "4.1.128.Final-redhat-00001, 4.28.0.RC1",
+    "4.2.7.Final-redhat-00001, 4.28.0.RC1",
     "4.2.21.Final, 4.36.2"
   })
   void startsWithSupportedVersions(String netty, String protobuf) throws IOException {
@@ -58,9 +57,9 @@ class LibrariesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "4.0.56.Final, netty-common, 4.0.56.Final, Netty 4.1",
-    "5.0.0.Alpha2, netty-common, 5.0.0.Alpha2, Netty 4.1",
-    "4.2.7.Final, netty-common, 4.1.128.Final, Netty 4.1",
+    "4.1.141.Final, netty-common, 4.1.141.Final, Netty 4.2",
+    "5.0.0.Alpha2, netty-common, 5.0.0.Alpha2, Netty 4.2",
+    "4.2.7.Final, netty-common, 4.1.128.Final, Netty 4.2",
     "4.2.7.Final, protobuf-java, 3.24.4, protobuf-java 3.25",
     "4.2.7.Final, protobuf-java, 4.26.0, protobuf-java 3.25",
     "4.2.7.Final, protobuf-java, 4.27.3, protobuf-java 3.25"
@@ -74,12 +73,12 @@ class LibrariesTest {
 
   @Test
   void theVersionOfTheHandlerMattersOnlyForTls() throws IOException {
-    Libraries mixture = libraries(OLD, JarVersions.HANDLER, NEW);
+    Libraries mixture = libraries(NEW, JarVersions.HANDLER, OLD);
     assertThat(mixture.<String>start(PLAIN, () -> "started")).isEqualTo("started");
 
     assertThatIOException()
         .isThrownBy(() -> mixture.start(TLS, () -> "started"))
-        .withMessageContainingAll("netty-transport " + OLD, "netty-handler " + NEW);
+        .withMessageContainingAll("netty-transport " + NEW, "netty-handler " + OLD);
   }
 
   @Test
@@ -88,13 +87,13 @@ class LibrariesTest {
         .isThrownBy(() -> new Libraries(Map.of()).start(PLAIN, () -> {
           throw new NoSuchMethodError("planned");
         }))
-        .withMessageContainingAll("unknown version", "It supports Netty 4.1", "planned");
+        .withMessageContainingAll("unknown version", "It supports Netty 4.2", "planned");
   }
 
   @Test
   void epollNeedsTheSameVersionAsTheRest() {
-    assertThat(libraries(OLD, JarVersions.EPOLL, NEW).whyEpollDoesNotFit())
-        .contains("netty-transport-classes-epoll " + NEW);
+    assertThat(libraries(NEW, JarVersions.EPOLL, OLD).whyEpollDoesNotFit())
+        .contains("netty-transport-classes-epoll " + OLD);
     assertThat(libraries(NEW, JarVersions.NATIVE_EPOLL, "4.2.8.Final").whyEpollDoesNotFit())
         .contains("netty-transport-native-epoll 4.2.8.Final");
   }
@@ -121,13 +120,12 @@ class LibrariesTest {
   }
 
   @Test
-  void theTestsRunWithTheVersionsThatTheBuildNames() {
+  void findsTheVersionsOfTheRealJars() {
     String netty = System.getProperty("expected.netty");
     assumeTrue(netty != null, "Maven names the versions");
     assertThat(JarVersions.in(Libraries.class.getClassLoader()))
         .containsEntry(JarVersions.COMMON, netty)
         .containsEntry(JarVersions.HANDLER, netty)
         .containsEntry(JarVersions.PROTOBUF, System.getProperty("expected.protobuf"));
-    assertThat(EventLoops.IS_NETTY_4_2).isEqualTo(netty.startsWith("4.2."));
   }
 }

@@ -2,7 +2,6 @@
 package io.quorate.transport.netty.threads;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.SelectStrategy;
@@ -15,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The event loop on the line of Netty that the build has chosen. */
+/** The event loop with each kind of sockets. */
 class EventLoopsTest {
   static Stream<Sockets> sockets() {
     return Stream.of(Sockets.BEST, Sockets.NIO).distinct();
@@ -61,7 +60,6 @@ class EventLoopsTest {
     };
     EventLoopGroup group = EventLoops.single(sockets, new Threads.Factory("test"), () -> counting);
     try {
-      assumeTrue(EventLoops.IS_NETTY_4_2, "Netty 4.1 divides its time by itself");
       CountDownLatch left = new CountDownLatch(1_600);
       group.execute(new Runnable() {
         @Override
