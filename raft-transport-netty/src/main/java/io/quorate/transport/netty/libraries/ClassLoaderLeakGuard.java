@@ -2,6 +2,7 @@
 package io.quorate.transport.netty.libraries;
 
 import io.netty.util.NetUtil;
+import io.quorate.RaftException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.PrivilegedAction;
@@ -53,12 +54,14 @@ public final class ClassLoaderLeakGuard {
       }
     } catch (ExecutionException e) {
       if (e.getCause() instanceof RuntimeException unchecked) {
-        throw unchecked;
+        throw RaftException.forCaller(unchecked);
       }
       if (e.getCause() instanceof Error error) {
-        throw error;
+        throw RaftException.forCaller(error);
       }
-      throw e.getCause() instanceof IOException failure ? failure : new IOException(e);
+      throw e.getCause() instanceof IOException failure
+          ? RaftException.forCaller(failure)
+          : new IOException(e);
     } finally {
       if (interrupted) {
         Thread.currentThread().interrupt();

@@ -20,6 +20,7 @@ import io.netty.channel.group.ChannelGroupFuture;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import io.netty.util.concurrent.Future;
+import io.quorate.concurrent.LibraryThread;
 import io.quorate.text.LogQueue;
 import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.NodeAddress;
@@ -58,7 +59,7 @@ public final class NetworkThread {
   /** Number of open objects that use the thread. */
   private final AtomicInteger users;
 
-  private static final class LoopThread extends FastThreadLocalThread {
+  private static final class LoopThread extends FastThreadLocalThread implements LibraryThread {
     LoopThread(ThreadGroup group, Runnable work, String name) {
       super(group, () -> LogQueue.run(work), name);
     }
