@@ -11,11 +11,13 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -140,6 +142,38 @@ class RewrittenHistoryTest {
     }
 
     assertThatThrownBy(() -> balanceAfterStart(10)).hasMessageContaining("differently");
+  }
+
+  @Test
+  @DisplayName("a replay that differs names the JDK, unless that is known to be the same")
+  void changeOfJdk() throws IOException {
+    depositAndClose();
+    assertThatThrownBy(() -> balanceAfterStart(10))
+        .hasMessageContaining("differently")
+        .hasMessageNotContaining("JDK");
+
+    int now = Runtime.version().feature();
+    Path file = directory.resolve("snapshots").resolve("g0.digests");
+    ByteBuffer stored = ByteBuffer.wrap(Files.readAllBytes(file));
+    writeDigests(file, stored.putInt(20, 21));
+    assertThatThrownBy(() -> balanceAfterStart(10))
+        .hasMessageContaining("The JDK has changed from 21 to " + now + ", which can be the cause");
+
+    ByteBuffer withoutJdk = ByteBuffer.allocate(stored.limit() - 32)
+        .put(stored.slice(0, 16))
+        .put(stored.slice(48, stored.limit() - 48));
+    writeDigests(file, withoutJdk);
+    assertThatThrownBy(() -> balanceAfterStart(10))
+        .hasMessageContaining("If the server ran on another JDK than " + now);
+    assertThat(balanceAfterStart(0)).isEqualTo(1000);
+  }
+
+  /** Stores changed digests with a correct checksum. */
+  private static void writeDigests(Path file, ByteBuffer content) throws IOException {
+    int end = content.limit() - Integer.BYTES;
+    CRC32C crc = new CRC32C();
+    crc.update(content.array(), 0, end);
+    Files.write(file, content.putInt(end, (int) crc.getValue()).array());
   }
 
   @Test

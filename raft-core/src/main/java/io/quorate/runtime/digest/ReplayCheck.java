@@ -53,6 +53,9 @@ public final class ReplayCheck {
 
   private final boolean isStateOnDisk;
 
+  /** See {@link StoredDigests#jdk}. */
+  private final int jdkBefore;
+
   /** Indexes of the commands that the log counted as failed at the start. */
   private final long[] failed;
 
@@ -83,6 +86,7 @@ public final class ReplayCheck {
       expected.removeFirst();
     }
     this.reachable = Math.max(first, start.log().hardState().appliedIndex());
+    this.jdkBefore = stored.jdk();
     this.isStateOnDisk = start.durableState();
     this.failed = start.log().controlEntries().stream()
         .filter(entry -> entry.kind() == EntryKind.OUTCOME)
@@ -152,7 +156,8 @@ public final class ReplayCheck {
     if (now == before.value()) {
       equalAt = index;
     } else if (now != StateMachine.NO_DIGEST && isComparable(before)) {
-      String what = difference(index) + "." + omission(index) + " Start the earlier release again"
+      String what = difference(index) + "." + changeOfJdk() + omission(index)
+          + " Start the earlier release again"
           + (isStateOnDisk
               ? ", but the state on disk may need a repair first."
               : ": this start has changed no data.")
@@ -177,6 +182,19 @@ public final class ReplayCheck {
     }
     return difference + "this release applies the entries " + from + " to " + index + " differently"
         + (equalAt < 0 ? ", or its restore() or digest() has changed" + orSnapshot() : "");
+  }
+
+  /** Names a change of the JDK as a cause, unless the JDK is known to be the same. */
+  private String changeOfJdk() {
+    int now = Runtime.version().feature();
+    if (jdkBefore == now) {
+      return "";
+    }
+    return (jdkBefore == StoredDigests.UNKNOWN_JDK
+            ? " If the server ran on another JDK than " + now + " before, that"
+            : " The JDK has changed from " + jdkBefore + " to " + now + ", which")
+        + " can be the cause: return to the earlier JDK, and follow \"Change the JDK\" in"
+        + " docs/operate/upgrades.md.";
   }
 
   /** Names the failed commands that the replay has left out since the last equal state. */

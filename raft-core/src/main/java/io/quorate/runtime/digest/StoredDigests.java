@@ -27,12 +27,17 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *   magic (4)  disk id (8)  version of the digests (4)
+ *   optional: "JDK" and a zero (4)  feature version (4)  zeros (16)  index of the last digest (8)
  *   for each digest: fork (8)  index (8)  term (8)  value (8)
  *   crc (4)
  * </pre>
  *
  * <p>The id of the disk ties them to one log. So they do not outlive a log that was lost, cut or
  * restored from a backup.
+ *
+ * <p>The row about the JDK looks like a digest at index 0 of a fork that no log has, so preview 10
+ * passes over it. That release may keep the row while it adds digests on another JDK, so the row
+ * counts only if it names the last digest.
  */
 public final class StoredDigests {
   private static final SafeLogger LOG = SafeLogger.limited(StoredDigests.class);
@@ -41,16 +46,24 @@ public final class StoredDigests {
   /** The letters QDG and the digit of the format. */
   private static final int MAGIC = 0x51444731;
 
+  /** The letters JDK. */
+  private static final int JDK_MARK = 0x4A444B00;
+
+  /** The JDK of digests that do not name theirs. */
+  static final int UNKNOWN_JDK = 0;
+
   private static final int FIXED_BYTES = 20;
   private static final int DIGEST_BYTES = 32;
 
   private final long diskId;
   private final int version;
+  private final int jdk;
   private final List<KeyedDigest> digests;
 
-  StoredDigests(long diskId, int version, List<KeyedDigest> digests) {
+  StoredDigests(long diskId, int version, int jdk, List<KeyedDigest> digests) {
     this.diskId = diskId;
     this.version = version;
+    this.jdk = jdk;
     this.digests = List.copyOf(digests);
   }
 
@@ -63,11 +76,12 @@ public final class StoredDigests {
         || found.diskId != diskId
         || found.version != version
         || !knowsAllOutcomes(start)) {
-      return new StoredDigests(diskId, version, List.of());
+      return new StoredDigests(diskId, version, UNKNOWN_JDK, List.of());
     }
-    return found.with(found.digests.stream()
+    List<KeyedDigest> reachable = found.digests.stream()
         .filter(digest -> digest.index() >= start.lastApplied())
-        .toList());
+        .toList();
+    return new StoredDigests(diskId, version, found.jdk, reachable);
   }
 
   private static @Nullable StoredDigests read(SnapshotStore store, GroupId group) {
@@ -110,17 +124,28 @@ public final class StoredDigests {
     return digests;
   }
 
-  /** Returns other digests of the same log and version. */
+  /** Returns the feature version of the JDK that has stored these digests, or UNKNOWN_JDK. */
+  int jdk() {
+    return jdk;
+  }
+
+  /** Returns other digests of the same log and version, which this process stores. */
   StoredDigests with(List<KeyedDigest> others) {
-    return new StoredDigests(diskId, version, others);
+    return new StoredDigests(diskId, version, Runtime.version().feature(), others);
   }
 
   Bytes toBytes() {
     if (digests.isEmpty()) {
       return Bytes.EMPTY;
     }
-    ByteBuffer buffer = ByteBuffer.allocate(FIXED_BYTES + DIGEST_BYTES * digests.size());
+    ByteBuffer buffer = ByteBuffer.allocate(FIXED_BYTES + DIGEST_BYTES * (1 + digests.size()));
     buffer.putInt(MAGIC).putLong(diskId).putInt(version);
+    buffer
+        .putInt(JDK_MARK)
+        .putInt(jdk)
+        .putLong(0)
+        .putLong(0)
+        .putLong(digests.getLast().index());
     for (KeyedDigest digest : digests) {
       buffer
           .putLong(digest.fork())
@@ -148,7 +173,14 @@ public final class StoredDigests {
       digests.add(new KeyedDigest(
           buffer.getLong(), new EntryId(buffer.getLong(), buffer.getLong()), buffer.getLong()));
     }
-    return new StoredDigests(diskId, version, digests);
+    int jdk = UNKNOWN_JDK;
+    if (digests.size() > 1
+        && digests.getFirst().fork() >>> Integer.SIZE == JDK_MARK
+        && digests.getFirst().index() == 0) {
+      KeyedDigest row = digests.removeFirst();
+      jdk = row.value() == digests.getLast().index() ? (int) row.fork() : UNKNOWN_JDK;
+    }
+    return new StoredDigests(diskId, version, jdk, digests);
   }
 
   private static int checksum(ByteBuffer content) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** The findings about states that differ. */
 public final class DivergenceFindings {
   private static final String CAUTION = "Stop any rolling upgrade, and delete no data before you"
-      + " know which state is right: after a bad upgrade, it is that of the last old server.";
+      + " know which state is right: after a bad upgrade or a change of the JDK, it is that of the last old server.";
 
   private DivergenceFindings() {}
 

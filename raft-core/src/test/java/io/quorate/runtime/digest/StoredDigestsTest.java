@@ -9,11 +9,13 @@ import io.quorate.model.EntryId;
 import io.quorate.model.GroupId;
 import io.quorate.snapshot.FileSnapshotStore;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,15 +23,44 @@ import org.junit.jupiter.api.io.TempDir;
 class StoredDigestsTest {
   private static final List<KeyedDigest> DIGESTS =
       List.of(new KeyedDigest(3, new EntryId(4, 5), -6));
-  private static final Bytes BYTES = new StoredDigests(1, 2, DIGESTS).toBytes();
+  private static final Bytes BYTES = new StoredDigests(1, 2, 25, DIGESTS).toBytes();
+
+  private static final String HEADER = "51444731" + "0000000000000001" + "00000002";
+  private static final String JDK_25 =
+      "4a444b00" + "00000019" + "0".repeat(32) + "0000000000000004";
+  private static final String DIGEST =
+      "0000000000000003" + "0000000000000004" + "0000000000000005" + "fffffffffffffffa";
+
+  private static Bytes withChecksum(String hex) {
+    byte[] content = HexFormat.of().parseHex(hex);
+    CRC32C crc = new CRC32C();
+    crc.update(content);
+    return Bytes.wrap(ByteBuffer.allocate(content.length + Integer.BYTES)
+        .put(content)
+        .putInt((int) crc.getValue())
+        .array());
+  }
 
   @Test
   @DisplayName("the format stays")
   void format() {
-    assertThat(HexFormat.of().formatHex(BYTES.toByteArray()))
-        .startsWith("51444731" + "0000000000000001" + "00000002" + "0000000000000003"
-            + "0000000000000004" + "0000000000000005" + "fffffffffffffffa");
-    assertThat(requireNonNull(StoredDigests.fromBytes(BYTES)).digests()).isEqualTo(DIGESTS);
+    assertThat(BYTES).isEqualTo(withChecksum(HEADER + JDK_25 + DIGEST));
+    StoredDigests read = requireNonNull(StoredDigests.fromBytes(BYTES));
+    assertThat(read.digests()).isEqualTo(DIGESTS);
+    assertThat(read.jdk()).isEqualTo(25);
+  }
+
+  @Test
+  @DisplayName("digests that preview 10 has stored name no JDK, also behind a row that it has kept")
+  void unknownJdk() {
+    StoredDigests plain = requireNonNull(StoredDigests.fromBytes(withChecksum(HEADER + DIGEST)));
+    assertThat(plain.digests()).isEqualTo(DIGESTS);
+    assertThat(plain.jdk()).isEqualTo(StoredDigests.UNKNOWN_JDK);
+
+    StoredDigests continued = requireNonNull(
+        StoredDigests.fromBytes(withChecksum(HEADER + JDK_25 + DIGEST + DIGEST.replace('4', '7'))));
+    assertThat(continued.digests()).map(KeyedDigest::index).containsExactly(4L, 7L);
+    assertThat(continued.jdk()).isEqualTo(StoredDigests.UNKNOWN_JDK);
   }
 
   @Test
