@@ -396,14 +396,14 @@ public interface RaftNode<C, R> extends AutoCloseable {
 
   /**
    * Finishes this group's upgrade from preview 9, so that typed commands become transactions.
-   * <b>Preview 9 then refuses the group for good.</b> Commands wait while the leader's state
+   * <b>The group cannot return to the old rules.</b> Commands wait while the leader's state
    * replaces that of every server. The call does nothing if the group has nothing to finish.
    *
    * <p>Guide: {@code docs/operate/upgrades.md}.
    *
    * @return completes when the leader has the new rules. It fails like {@link #change}. The leader
-   *     refuses if a member may run preview 9, if a state has diverged, or if the state has no
-   *     snapshot. After an unknown outcome, repeat the call.
+   *     refuses if a state has diverged, or if the state has no snapshot. After an unknown outcome,
+   *     repeat the call.
    */
   default CompletableFuture<Void> finishUpgrade() {
     return RequestFuture.failed(

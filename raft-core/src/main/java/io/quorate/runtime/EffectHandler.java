@@ -124,7 +124,6 @@ final class EffectHandler<C, R> {
         coreHandle.onConfiguration(changed.configuration());
         parts.announcer.onChange();
         observer.on(new NodeEvent.ConfigurationChanged(changed.configuration()));
-        parts.rules.onConfiguration(changed.configuration());
       }
       case Effect.ClusterKnown _ -> {
         sender.update(coreHandle.id(), coreHandle.view());

@@ -165,7 +165,7 @@ final class NodeParts<C, R> {
         digests);
     StateSize.watch(
         stateMachine, () -> server.health.onStateSize(node.group(), StateSize.of(stateMachine)));
-    rules = new RulesSwitch(core, node, apply, server.pings, rulesAtStart);
+    rules = new RulesSwitch(core, node, apply, rulesAtStart);
     catchUp = new CatchUpRead(node, leaderMonitor, apply::onCaughtUp);
     TimeoutCounter timeouts = new TimeoutCounter(NodeParts::needsQuorum, server.health.timeouts());
     requests = new RequestTracker(callbacks, workers, timeouts);
@@ -173,14 +173,7 @@ final class NodeParts<C, R> {
         node, core, options, server.busyGroups, requests, memory, apply.linger(), apply::wake);
     gate = new RequestGate(server.self(), core, urgent, requests);
     refused = new RefusedRequests(handle, workers, callbacks);
-    proposals = ProposalRouter.of(
-        node,
-        callbacks,
-        refused,
-        memory.unwritten,
-        urgent,
-        leader -> !apply.hasKeyLimits() && server.pings.mayBePreview9(leader),
-        random);
+    proposals = ProposalRouter.of(node, callbacks, refused, memory.unwritten, urgent, random);
     reads = new ReadRouter(node, refused, start.lastApplied(), isWitness);
     List<AnswerWait> answers = new ArrayList<>(proposals.forwarding().answers());
     answers.add(reads.answers());

@@ -188,9 +188,7 @@ public interface LogStorage extends AutoCloseable {
 
   private UnsupportedOperationException lacksFacts() {
     return new UnsupportedOperationException(getClass().getName()
-        + " must override facts and writeWithFacts; see docs/use/own-parts.md. Before a rolling"
-        + " upgrade from preview 9, let it support extensions there, until the finding"
-        + " no-extensions is gone");
+        + " must override facts and writeWithFacts; see docs/use/own-parts.md");
   }
 
   /** Closes the storage, so that its place can be opened again. A second call does nothing. */

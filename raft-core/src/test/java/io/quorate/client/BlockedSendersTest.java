@@ -71,7 +71,7 @@ class BlockedSendersTest {
     private final int seed;
     private final SplittableRandom random;
 
-    /** Until then the server refuses keys, as one of preview 9 can. */
+    /** Until then the server refuses keys, as a leader without that setting does. */
     private final long keysAt;
 
     private final long roomAt;

@@ -224,8 +224,8 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
   }
 
   @Test
-  @DisplayName("a server of preview 9 whose keys are off causes an ordinary retry")
-  void keysOfPreview9() {
+  @DisplayName("a server whose keys are off causes an ordinary retry")
+  void keysOff() {
     Call keyed = add("keyed");
     Call x = add("x");
     assertThat(pausesAfter(keyed, KEYS_OFF)).isTrue();

@@ -202,12 +202,6 @@ public final class AdminRouter {
       callbacks.run(() -> transfer.succeed(leader));
       return null;
     }
-    if (each.operation instanceof FinishUpgrade && rules.mayRunPreview9(leader)) {
-      // That release cannot read the request. This server may not have heard its ping yet.
-      return now - each.heardAt < leaderTimeoutNanos && !rules.knowsReleaseOf(leader)
-          ? null
-          : refused(each, rules.whyNotFinish(List.of(leader)));
-    }
     boolean isNew = !leader.equals(each.leader) || status.term() != each.term;
     if (isNew && each.attempts > 0) {
       if (each.request instanceof PendingTransfer transfer) {

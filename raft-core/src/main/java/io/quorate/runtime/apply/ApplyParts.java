@@ -138,11 +138,6 @@ public final class ApplyParts<C, R> implements AutomaticEntries.Needs {
     return StateMachineHooks.lostEvent(stateMachine);
   }
 
-  /** Returns whether the state contains limits of the idempotency keys. */
-  public boolean hasKeyLimits() {
-    return commands.keyLimits() != null;
-  }
-
   @Override
   public long deadline() {
     return commands.deadline();

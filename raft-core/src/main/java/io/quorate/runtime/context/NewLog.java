@@ -5,8 +5,8 @@ import io.quorate.model.Bytes;
 import io.quorate.wire.Fields;
 
 /**
- * The optional fact that a later release than preview 9 has created a log. Without it, a group that
- * has no commands yet could be one of an upgraded cluster, which must be able to roll back.
+ * The optional fact that a later release than preview 9 has created a log. Only with it does a
+ * leader take a log without commands for that of a new group, and begin the current rules unasked.
  */
 public final class NewLog {
   private static final int FACT = 2;

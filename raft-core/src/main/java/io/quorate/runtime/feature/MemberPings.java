@@ -15,7 +15,6 @@ import io.quorate.wire.ExtensionKinds;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,9 +30,9 @@ import org.jspecify.annotations.Nullable;
  * however many groups they have in common. All public methods but {@link #handle} are safe for use
  * by any thread.
  *
- * <p>A member whose {@link Ping} lacks a required feature is <i>refused</i>: only pings pass
- * between the two servers, which to Raft is a partition. Nothing of that is stored or passed on, so
- * the refusal ends when the member stops or returns with another release.
+ * <p>A member whose {@link Ping} shows too old a release is <i>refused</i>: only pings pass between
+ * the two servers, which to Raft is a partition. Nothing of that is stored or passed on, so the
+ * refusal ends when the member stops or returns with another release.
  */
 public final class MemberPings implements Workers.Handler<MemberPings.Task> {
   private static final SafeLogger LOG = SafeLogger.limited(MemberPings.class);
@@ -41,16 +40,10 @@ public final class MemberPings implements Workers.Handler<MemberPings.Task> {
   static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /** A task for this worker. */
-  public sealed interface Task permits Members, Unfinished, Ask, Heard, Ended {}
+  public sealed interface Task permits Members, Heard, Ended {}
 
   /** A group has these members now. It has none if this server does not run it any more. */
   public record Members(GroupId group, Collection<NodeId> members) implements Task {}
-
-  /** A group on this server has an upgrade to finish, or has none any more. */
-  public record Unfinished(GroupId group, boolean isUnfinished) implements Task {}
-
-  /** Somebody waits for the first answers of these members, so they get a ping at once. */
-  public record Ask(Collection<NodeId> members) implements Task {}
 
   /** A ping or an answer has arrived. */
   record Heard(NodeId from, boolean isAnswer, Ping content) implements Task {}
@@ -74,9 +67,6 @@ public final class MemberPings implements Workers.Handler<MemberPings.Task> {
   private volatile List<Finding> findings = List.of();
   private long nextPing;
 
-  private final Set<GroupId> unfinished = new HashSet<>();
-  private volatile boolean hasUnfinishedGroup;
-
   public MemberPings(NodeId self, Workers workers, MessageSender sender) {
     this.self = self;
     this.workers = workers;
@@ -98,31 +88,6 @@ public final class MemberPings implements Workers.Handler<MemberPings.Task> {
   public boolean isAbsent(NodeId server) {
     PingedMember member = members.get(server);
     return member != null && member.isAbsent(workers.nanoTime());
-  }
-
-  /** Returns whether another member has not said that it has a later release than preview 9. */
-  public boolean mayBePreview9(NodeId server) {
-    PingedMember member = members.get(server);
-    return member == null || !member.hasVersion5();
-  }
-
-  /** Returns whether another member has ever told its release. */
-  public boolean isKnown(NodeId server) {
-    PingedMember member = members.get(server);
-    return member != null && member.isKnown();
-  }
-
-  /**
-   * Returns whether this server or another member is known to run preview 9, or to have a group
-   * whose upgrade is not finished.
-   */
-  public boolean mayRollBack(NodeId server) {
-    PingedMember member = members.get(server);
-    return server.equals(self)
-        ? hasUnfinishedGroup
-        : member != null
-            && member.isKnown()
-            && (!member.hasVersion5() || member.hasUnfinishedGroup());
   }
 
   /** Returns the findings about members with which this server cannot work. */
@@ -173,13 +138,6 @@ public final class MemberPings implements Workers.Handler<MemberPings.Task> {
         groups.compute(
             changed.group, (group, old) -> changed.members.isEmpty() ? null : changed.members);
         pinged = null;
-        if (changed.members.isEmpty()) {
-          onUnfinished(new Unfinished(changed.group, false), now);
-        }
-      } else if (task instanceof Unfinished changed) {
-        onUnfinished(changed, now);
-      } else if (task instanceof Ask asked) {
-        ask(asked.members, now);
       } else if (task instanceof Heard heard) {
         onHeard(heard, now);
       } else if (task instanceof Ended ended) {
@@ -197,26 +155,6 @@ public final class MemberPings implements Workers.Handler<MemberPings.Task> {
     }
     updateFindings();
     return pinged != null && pinged.isEmpty() ? Long.MAX_VALUE : nextPing;
-  }
-
-  /** Tells the members of a change at once, because the next group may be created just now. */
-  private void onUnfinished(Unfinished changed, long now) {
-    if (changed.isUnfinished) {
-      unfinished.add(changed.group);
-    } else {
-      unfinished.remove(changed.group);
-    }
-    if (hasUnfinishedGroup == unfinished.isEmpty()) {
-      hasUnfinishedGroup = !unfinished.isEmpty();
-      ask(new TreeSet<>(members.keySet()), now);
-    }
-  }
-
-  private void ask(Collection<NodeId> servers, long now) {
-    for (NodeId id : servers) {
-      members.computeIfAbsent(id, any -> new PingedMember(self, id, now));
-      send(id, ExtensionKinds.PING, now);
-    }
   }
 
   private void onHeard(Heard heard, long now) {
@@ -262,8 +200,7 @@ public final class MemberPings implements Workers.Handler<MemberPings.Task> {
   }
 
   private void send(NodeId to, int kind, long sentAt) {
-    long features = Ping.OWN | (hasUnfinishedGroup ? Ping.UNFINISHED : 0);
-    sender.sendEvenIfRefused(List.of(new Ping(sentAt, features).toMessage(self, to, kind)));
+    sender.sendEvenIfRefused(List.of(new Ping(sentAt, Ping.OWN).toMessage(self, to, kind)));
   }
 
   public void close(Duration limit) {

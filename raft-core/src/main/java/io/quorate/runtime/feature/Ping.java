@@ -19,26 +19,20 @@ import io.quorate.wire.WireWriter;
  * @param features one bit for each feature. A bit never gets a second meaning.
  */
 record Ping(long sentAt, long features) {
-  /** Features that each member needs. Preview 9 uses one only with a server that names it. */
-  static final long REQUIRED = 0x1_1C7F;
-
-  /** Those of them that a server of preview 9 lacks if its log does not support extensions. */
-  static final long OF_THE_LOG = 0x12;
-
   /** The sender has version 5 of the protocol, which only Netty also tells in its handshake. */
   static final long VERSION_5 = 0x2_0000;
 
-  /** The sender has a group whose upgrade is not finished, so the cluster may still roll back. */
-  static final long UNFINISHED = 0x4_0000;
-
-  /** Features of this release. */
-  static final long OWN = REQUIRED | VERSION_5;
+  /**
+   * Features of this release. Preview 10 refuses a server that lacks one of the low bits, and keeps
+   * the old rules beside one without {@link #VERSION_5}. It also sends the bit 0x4_0000.
+   */
+  static final long OWN = 0x1_1C7F | VERSION_5;
 
   private static final String SUBJECT = "the ping";
 
-  /** Returns the required features that the sender lacks. */
-  long missing() {
-    return REQUIRED & ~features;
+  /** Returns whether the sender has a release with which this one cannot work. */
+  boolean isTooOld() {
+    return (features & VERSION_5) == 0;
   }
 
   ExtensionMessage toMessage(NodeId from, NodeId to, int kind) {

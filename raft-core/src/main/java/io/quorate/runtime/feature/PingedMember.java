@@ -18,8 +18,8 @@ final class PingedMember {
   /** Number of rounds with other messages after which a missing first ping is reported. */
   static final int ROUNDS_WITHOUT_PING = 10;
 
-  private static final String STEP = "On preview 9, let the transport and the log of each server"
-      + " support extensions until the finding no-extensions is gone, and upgrade only then.";
+  private static final String WAY =
+      "Upgrade all servers to preview 10 first, or stop them all and start this release.";
 
   /** The newest answered ping, or the end of the process. Answers to earlier pings do not count. */
   private record Answer(long since, boolean isRunning, boolean hasRun) {}
@@ -28,15 +28,10 @@ final class PingedMember {
   private final NodeId id;
   private volatile Answer answer;
 
-  /** Required features that the running member has lately said it lacks. */
-  private volatile long missing;
+  /** The running member has lately told a release that is too old. */
+  private volatile boolean isRefused;
 
   private long reportedAt;
-  private volatile boolean hasVersion5;
-  private volatile boolean hasUnfinishedGroup;
-
-  /** A ping or an answer of any process has arrived. */
-  private volatile boolean isKnown;
 
   /** A ping or an answer of the present process has arrived. */
   private boolean hasReported;
@@ -61,20 +56,8 @@ final class PingedMember {
     return answer.hasRun && !answers(now);
   }
 
-  boolean hasVersion5() {
-    return hasVersion5;
-  }
-
-  boolean hasUnfinishedGroup() {
-    return hasUnfinishedGroup;
-  }
-
-  boolean isKnown() {
-    return isKnown;
-  }
-
   boolean isRefused() {
-    return missing != 0;
+    return isRefused;
   }
 
   /** Notes a message that is neither a ping nor an answer. */
@@ -86,10 +69,7 @@ final class PingedMember {
 
   /** Takes a ping of the member. */
   void onPing(Ping ping, long now) {
-    missing = ping.missing();
-    hasVersion5 = (ping.features() & Ping.VERSION_5) != 0;
-    hasUnfinishedGroup = (ping.features() & Ping.UNFINISHED) != 0;
-    isKnown = true;
+    isRefused = ping.isTooOld();
     reportedAt = now;
     hasReported = true;
     roundsWithoutPing = 0;
@@ -105,8 +85,7 @@ final class PingedMember {
 
   void onProcessEnded(long now) {
     answer = new Answer(now, /* isRunning= */ false, answer.hasRun);
-    missing = 0;
-    hasUnfinishedGroup = false;
+    isRefused = false;
     hasReported = false;
     roundsWithoutPing = 0;
   }
@@ -117,8 +96,7 @@ final class PingedMember {
    */
   void endRound(long now) {
     if (now - reportedAt >= VALID_NANOS) {
-      missing = 0;
-      hasUnfinishedGroup = false;
+      isRefused = false;
     }
     roundsWithoutPing =
         hasSpoken && !hasReported ? Math.min(roundsWithoutPing + 1, ROUNDS_WITHOUT_PING) : 0;
@@ -128,19 +106,14 @@ final class PingedMember {
   /** Returns why this server cannot work with the member, or null. */
   @Nullable
   Finding finding() {
-    long lacking = missing;
-    if (lacking == Ping.OF_THE_LOG) {
-      return finding(self + " refuses " + id + ", whose log does not support extensions.", STEP);
-    } else if (lacking != 0) {
-      return finding(
-          self + " refuses " + id + ", whose release is too old.",
-          "Upgrade all servers to preview 9 first, or stop them all and start this release.");
+    if (isRefused) {
+      return finding(self + " refuses " + id + ", whose release is too old.", WAY);
     } else if (roundsWithoutPing == ROUNDS_WITHOUT_PING) {
       return finding(
           self + " gets messages from " + id + ", but no ExtensionMessage, so a server whose state"
               + " has diverged would go on answering reads.",
           "Let the transports of both carry every message; see docs/use/own-parts.md. If " + id
-              + " has an earlier release, take this step first: " + STEP);
+              + " runs preview 9 or earlier, its release is too old. " + WAY);
     }
     return null;
   }

@@ -212,12 +212,12 @@ public final class NodeHealth {
       if (keys != null) {
         findings.add(keys);
       }
-      if (rules.awaitsFinish(status.configuration().members())) {
+      if (rules.awaitsFinish()) {
         findings.add(new Finding(
             FindingKind.UPGRADE_UNFINISHED.id(),
             status.self(),
             "The upgrade is not finished, so commands still follow the rules of preview 9.",
-            "Once you will not roll back, run \"quorate finish-upgrade --all-groups\"."));
+            "Rehearse the new rules, and then run \"quorate finish-upgrade --all-groups\"."));
       }
     }
   }

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.proposal;
 
-import static java.util.Objects.requireNonNull;
-
 import io.quorate.NotLeaderException;
 import io.quorate.client.UrgentCommands;
 import io.quorate.core.RaftCore;
@@ -18,7 +16,6 @@ import io.quorate.runtime.request.FollowerRejections;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -48,17 +45,10 @@ import org.jspecify.annotations.Nullable;
  * none. When the window has room again, the older of the first own command and the first command of
  * a client goes first, so that neither kind starves.
  *
- * <p>A leader of preview 9 appends the limits of the idempotency keys only some time after its
- * election, and an earlier command with a key would fail. So for the first seconds of such a
- * leader, the window has no room for that command until this server has applied the limits.
- *
  * <p>Only the loop of the group uses this class. If assertions are enabled, as in the simulation,
  * each batch ends with {@link OrderedCommandQueue#invariantsHold}.
  */
 public final class CommandOrder<C, R> {
-  /** Time in which a leader of preview 9 appends the limits of the keys, if all members run. */
-  static final long LIMITS_NANOS = TimeUnit.SECONDS.toNanos(3);
-
   /** The commands that have begun an attempt and have not ended. */
   private final OpenProposals<C, R> open;
 
@@ -66,9 +56,6 @@ public final class CommandOrder<C, R> {
   private final CallbackExecutor callbacks;
   private final UrgentCommands urgent;
   private final OrderedCommandQueue<C, R> queue;
-
-  /** Tells whether a leader may have preview 9, while this server knows no limits of keys. */
-  private final Predicate<NodeId> mayOweLimits;
 
   /** The proposals that have arrived in this batch. */
   private final ArrayDeque<PendingProposal<C, R>> arrived = new ArrayDeque<>();
@@ -85,9 +72,6 @@ public final class CommandOrder<C, R> {
   /** Another server leads in this batch, so the window applies. */
   private boolean forwards;
 
-  /** That leader is so new that it may be about to append the limits of the keys. */
-  private boolean isLeaderNew;
-
   /** Bytes in the window, including the attempts of this batch. */
   private long unanswered;
 
@@ -97,7 +81,6 @@ public final class CommandOrder<C, R> {
   // The term and the leader of the last batch. After a change, attempts on their way may be lost.
   private long term;
   private @Nullable NodeId leader;
-  private long leaderSince;
 
   /** Time at which {@link #tick} next asks whether anything keeps this server from forwarding. */
   private long checkObstacleAt = Long.MIN_VALUE;
@@ -106,9 +89,7 @@ public final class CommandOrder<C, R> {
       OpenProposals<C, R> open,
       Forwarding forwarding,
       CallbackExecutor callbacks,
-      UrgentCommands urgent,
-      Predicate<NodeId> mayOweLimits) {
-    this.mayOweLimits = mayOweLimits;
+      UrgentCommands urgent) {
     this.open = open;
     this.forwarding = forwarding;
     this.callbacks = callbacks;
@@ -138,13 +119,11 @@ public final class CommandOrder<C, R> {
     if (term != core.term() || !Objects.equals(leader, core.leader())) {
       term = core.term();
       leader = core.leader();
-      leaderSince = now;
       open.onCommandsMayBeLost();
       open.retries.hasten();
       forwarding.onLeaderChanged();
     }
     forwards = leader != null && !core.isLeader();
-    isLeaderNew = forwards && now - leaderSince < LIMITS_NANOS;
     unanswered = forwarding.unansweredBytes();
     isFull = false;
     releaseQueue(core, now, mayBegin, attempts);
@@ -239,7 +218,6 @@ public final class CommandOrder<C, R> {
     isFull |= forwards
         && unanswered > 0
         && unanswered + Propose.weight(command.command()) > ForwardingWindow.MAX_UNANSWERED_BYTES;
-    isFull |= isLeaderNew && command.hasKey() && mayOweLimits.test(requireNonNull(leader));
     return !isFull;
   }
 

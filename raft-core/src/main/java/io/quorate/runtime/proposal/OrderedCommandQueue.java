@@ -32,7 +32,6 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>a check in {@code apply}, because earlier releases would apply other commands, which would
  *       prevent a downgrade
- *   <li>an extension message with the predecessors, because a leader of preview 9 would ignore it
  *   <li>one message in flight, because a forwarded command would wait up to a round trip longer
  *   <li>a server that keeps early commands of clients, because only the client knows whether the
  *       missing command will come

@@ -18,7 +18,6 @@ import io.quorate.model.Bytes;
 import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;
 import io.quorate.runtime.request.PendingRequest;
-import io.quorate.session.KeyedCommand;
 import io.quorate.session.SessionCommand;
 import io.quorate.session.SessionDecision.KeyRefused;
 import io.quorate.session.SessionId;
@@ -187,11 +186,6 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
   /** Lets the command of a remote client follow an earlier one, before the loop gets it. */
   public void follow(int distance) {
     this.distance = distance;
-  }
-
-  /** Returns whether the command has an idempotency key. */
-  boolean hasKey() {
-    return KeyedCommand.isAt(payload, kind == EntryKind.COMMAND ? 0 : SessionCommand.HEADER_BYTES);
   }
 
   int distance() {

@@ -6,14 +6,12 @@ import io.quorate.client.UrgentCommands;
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.Proposal;
 import io.quorate.core.api.Refusal;
-import io.quorate.model.NodeId;
 import io.quorate.runtime.backpressure.UnwrittenBytes;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.request.CallbackExecutor;
 import io.quorate.runtime.request.RefusedRequests;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
@@ -37,7 +35,6 @@ public record ProposalRouter<C, R>(
       RefusedRequests refused,
       UnwrittenBytes unwritten,
       UrgentCommands urgent,
-      Predicate<NodeId> mayOweLimits,
       RandomGenerator random) {
     RaftConfig config = node.config();
     OpenProposals<C, R> open = new OpenProposals<>(random, callbacks, refused, config.retries());
@@ -45,7 +42,7 @@ public record ProposalRouter<C, R>(
         node.core(), node.workers(), node.sender(), open, urgent, random.nextInt(1 << 30));
     return new ProposalRouter<>(
         open,
-        new CommandOrder<>(open, forwarding, callbacks, urgent, mayOweLimits),
+        new CommandOrder<>(open, forwarding, callbacks, urgent),
         forwarding,
         new FollowerCommands(
             node.core(), node.sender(), unwritten, config.maxPendingBytes(), urgent));

@@ -8,13 +8,10 @@ import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
 import io.quorate.core.api.Proposal;
 import io.quorate.model.Bytes;
-import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryKind;
-import io.quorate.model.NodeId;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.runtime.apply.ApplyParts;
 import io.quorate.runtime.context.NodeContext;
-import io.quorate.runtime.feature.MemberPings;
 import io.quorate.runtime.proposal.AutomaticEntries;
 import io.quorate.session.LogRules;
 import java.util.ArrayList;
@@ -25,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a leader begin the current rules of its group; see {@link LogRules}. It does so by itself
- * before the first command of a new group, unless a member runs preview 9 or may return to it. Any
- * other group gets them when an operator finishes its upgrade.
+ * before the first command of a new group. A group that began on preview 9 or earlier gets them
+ * when an operator finishes its upgrade.
  *
  * <p>Design: {@code docs/design/commands.md}.
  */
@@ -40,28 +37,19 @@ public final class RulesSwitch {
    */
   public record Start(Bytes secret, boolean isLogNew, boolean isWitness) {}
 
-  /** Time for which a leader waits for members that have not told their release. */
-  private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(1);
-
-  private static final long ASK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+  private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
   private static final int MAX_PART_BYTES = 256 << 10;
 
   private final RaftCore core;
   private final NodeContext node;
   private final ApplyParts<?, ?> apply;
-  private final MemberPings pings;
   private final Start start;
 
-  /** Last index of the log when the node started. */
-  private final long foundIndex;
-
-  /** The last term in which this server has led, and since when. */
+  /** The last term in which this server has led. */
   private long term;
 
-  private long ledSince;
-
-  /** This leader has not decided yet with which rules its new group begins. */
+  /** This leader has yet to begin the current rules of its new group. */
   private boolean isFounding;
 
   /** This leader has appended the beginning of the current rules. */
@@ -71,48 +59,28 @@ public final class RulesSwitch {
   private final List<ChangeRequest> requests = new ArrayList<>();
 
   private long requestTerm;
-  private long requestedAt;
   private @Nullable UpgradeFinish finish;
 
-  private long askAt = Long.MIN_VALUE;
+  private long retryAt = Long.MIN_VALUE;
   private volatile boolean isUnfinished;
 
-  public RulesSwitch(
-      RaftCore core, NodeContext node, ApplyParts<?, ?> apply, MemberPings pings, Start start) {
+  public RulesSwitch(RaftCore core, NodeContext node, ApplyParts<?, ?> apply, Start start) {
     this.core = core;
     this.node = node;
     this.apply = apply;
-    this.pings = pings;
     this.start = start;
-    this.foundIndex = core.lastIndex();
   }
 
   private boolean hasOldRules() {
     return !start.secret.isEmpty() && !apply.hasCurrentRules();
   }
 
-  /** Asks the first members for their releases early, so that the first command need not wait. */
-  public void onConfiguration(ClusterConfiguration configuration) {
-    if (start.isLogNew && core.lastIndex() == 0) {
-      pings.post(new MemberPings.Ask(unknownAmong(configuration.members())));
-    }
-  }
-
-  private List<NodeId> unknownAmong(List<NodeId> members) {
-    return members.stream()
-        .filter(member -> !member.equals(node.self()) && !pings.isKnown(member))
-        .toList();
-  }
-
   /** Takes a request to finish the upgrade. If this leader's term ends first, it gets no answer. */
   public void finish(ChangeRequest request) {
     dropOldRequests();
-    if (requests.isEmpty()) {
-      requestTerm = core.term();
-      requestedAt = node.workers().nanoTime();
-    }
+    requestTerm = core.term();
     requests.add(request);
-    askAt = requestedAt;
+    retryAt = node.workers().nanoTime();
   }
 
   private void dropOldRequests() {
@@ -133,14 +101,15 @@ public final class RulesSwitch {
       isFounding = false;
     } else if (term != core.term()) {
       term = core.term();
-      ledSince = now;
       hasAppended = false;
       isFounding = start.isLogNew && hasNoCommands();
     }
     if (isFounding) {
-      found(now, toCore);
+      // The core refuses the entry during a transfer, for example.
+      isFounding = !append(Bytes.EMPTY, toCore);
+      retryAt = now + RETRY_NANOS;
     } else if (!requests.isEmpty()) {
-      askAt = now + ASK_NANOS;
+      retryAt = now + RETRY_NANOS;
       ChangeOutcome outcome = advanceFinish(now, toCore);
       if (outcome != null) {
         requests.forEach(request -> ends.accept(new Effect.ChangeEnded(request, outcome)));
@@ -152,20 +121,12 @@ public final class RulesSwitch {
 
   /** Returns the outcome of the requests, or null if they must wait. */
   private @Nullable ChangeOutcome advanceFinish(long now, Consumer<Input> toCore) {
-    ClusterConfiguration configuration = core.configurationAt(core.lastIndex());
     if (start.isWitness) {
       return refusal("a witness leads, which has no state. Try again later");
     } else if (!hasOldRules()) {
-      return new ChangeOutcome.Done(configuration);
+      return new ChangeOutcome.Done(core.configurationAt(core.lastIndex()));
     } else if (hasAppended) {
       return null;
-    }
-    List<NodeId> unknown = unknownAmong(configuration.members());
-    if (finish == null && !unknown.isEmpty() && now - requestedAt < ANSWER_NANOS) {
-      pings.post(new MemberPings.Ask(unknown));
-      return null;
-    } else if (configuration.members().stream().anyMatch(this::mayRunPreview9)) {
-      return refusal(whyNotFinish(configuration.members()));
     }
     if (finish == null) {
       finish =
@@ -189,24 +150,9 @@ public final class RulesSwitch {
     return new ChangeOutcome.Refused(reason);
   }
 
-  /** Returns whether a member has not told a later release than preview 9. For any thread. */
-  public boolean mayRunPreview9(NodeId member) {
-    return !member.equals(node.self()) && pings.mayBePreview9(member);
-  }
-
-  public boolean knowsReleaseOf(NodeId member) {
-    return pings.isKnown(member);
-  }
-
-  /** Returns why those of these members that may run preview 9 are in the way. */
-  public String whyNotFinish(List<NodeId> members) {
-    return members.stream().filter(this::mayRunPreview9).toList()
-        + " may still run preview 9: start each member with this release, or remove it";
-  }
-
-  /** Returns whether the upgrade of a group with these members can be finished. For any thread. */
-  public boolean awaitsFinish(List<NodeId> members) {
-    return isUnfinished && hasOldRules() && members.stream().noneMatch(this::mayRunPreview9);
+  /** Returns whether this server leads a group whose upgrade is not finished. For any thread. */
+  public boolean awaitsFinish() {
+    return isUnfinished && hasOldRules();
   }
 
   /** Returns whether the log has only configurations and the first entries of terms. */
@@ -220,21 +166,6 @@ public final class RulesSwitch {
       }
     }
     return true;
-  }
-
-  private void found(long now, Consumer<Input> toCore) {
-    List<NodeId> members = core.configurationAt(core.lastIndex()).members();
-    List<NodeId> unknown = unknownAmong(members);
-    if (members.stream().anyMatch(pings::mayRollBack)) {
-      isFounding = false;
-    } else if (unknown.isEmpty() || now - ledSince >= ANSWER_NANOS) {
-      // The core refuses the entry during a transfer, for example.
-      isFounding = !append(Bytes.EMPTY, toCore);
-      askAt = now + ASK_NANOS;
-    } else if (now >= askAt) {
-      pings.post(new MemberPings.Ask(unknown));
-      askAt = now + ASK_NANOS;
-    }
   }
 
   /** Appends all parts at once, and returns whether the core has taken them. */
@@ -255,32 +186,23 @@ public final class RulesSwitch {
         || (core.isLeader() && term != core.term() && hasOldRules());
   }
 
-  /** Tells the server whether the upgrade is unfinished, and returns the time of the next call. */
+  /** Notes whether the upgrade is unfinished, and returns the time of the next call. */
   public long tick(long now) {
-    boolean isNow = knowsOldRules();
-    if (isNow != isUnfinished) {
-      isUnfinished = isNow;
-      pings.post(new MemberPings.Unfinished(node.group(), isNow));
-    }
+    isUnfinished = leadsUnderOldRules();
     if (isFounding || !requests.isEmpty()) {
-      return askAt;
+      return retryAt;
     }
     return holdsCommands() ? now : Long.MAX_VALUE;
   }
 
-  /**
-   * Returns whether the group has the rules of preview 9, and this server is not just replaying old
-   * entries. A follower with a new log cannot tell that.
-   */
-  private boolean knowsOldRules() {
+  /** Returns whether this leader's group has the old rules, and not just the entries it replays. */
+  private boolean leadsUnderOldRules() {
     // The applier changes the rules before it tells the index.
     long applied = Math.max(core.lastApplied(), apply.appliedIndex());
-    if (!hasOldRules()) {
-      return false;
-    }
-    if (core.isLeader() && core.termAt(applied) == core.term()) {
-      return !isFounding && term == core.term() && (!hasAppended || !start.isLogNew);
-    }
-    return !start.isLogNew && applied >= Math.min(foundIndex, core.lastIndex());
+    return hasOldRules()
+        && core.leads(term)
+        && core.termAt(applied) == term
+        && !isFounding
+        && (!hasAppended || !start.isLogNew);
   }
 }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One attempt of a leader to finish the upgrade, up to the entries that begin the current rules.
- * Until then nothing is in the log, so a refusal leaves the rollback open.
+ * Until then nothing is in the log, so a refusal changes nothing.
  *
  * <p>Servers that have restored at different indexes have their hash tables in different orders. So
  * the leader holds the commands, applies its whole log, and puts its state into those entries.

@@ -4,8 +4,7 @@
  * append the entries that begin them, in a new group or at the end of an upgrade.
  * {@code UpgradeFinish} gets the state for them.
  *
- * <p>Runs on the loop. May use {@code apply}, {@code feature}, {@code proposal}, {@code context}
- * and {@code worker}.
+ * <p>Runs on the loop. May use {@code apply}, {@code proposal}, {@code context} and {@code worker}.
  */
 @NullMarked
 package io.quorate.runtime.rules;

@@ -31,23 +31,26 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node beside a member, a transport or a log with which it cannot work. */
 @NullMarked
 class IncompatibleMemberTest {
-  private static final long WITHOUT_LOG = Ping.REQUIRED & ~Ping.OF_THE_LOG;
+  private static final long PREVIEW_9 = 0x1_1C7F;
+  private static final long PREVIEW_10 = 0x3_1C7F;
+  private static final long PREVIEW_10_UNFINISHED = 0x7_1C7F;
 
   private final SteppedNode node = new SteppedNode(A, B, C);
 
   @ParameterizedTest
-  @CsvSource({"0x11C6D, no-extensions is gone", "0x7F, to preview 9 first"})
-  @DisplayName("a member that lacks a feature gets only pings, and the finding names the step")
-  void refused(long features, String step) {
+  @ValueSource(longs = {PREVIEW_9, 0x7F})
+  @DisplayName("a member of preview 9 or earlier gets only pings, and the finding names the way")
+  void refused(long features) {
     ping(features);
     assertThat(findings()).singleElement().satisfies(finding -> {
       assertThat(finding.server()).isEqualTo(B);
-      assertThat(finding.advice()).contains(step);
+      assertThat(finding.problem()).isEqualTo("a refuses b, whose release is too old.");
+      assertThat(finding.advice()).contains("to preview 10 first");
     });
 
     append();
@@ -65,10 +68,19 @@ class IncompatibleMemberTest {
   }
 
   @Test
-  @DisplayName("the refusal ends as soon as the member has the features of preview 9")
-  void upgraded() {
-    ping(WITHOUT_LOG);
-    ping(Ping.REQUIRED);
+  @DisplayName("a ping gets the answer that a server of preview 10 would give")
+  void ownFeatures() {
+    ping(PREVIEW_10);
+    assertThat(node.transport.takeSent())
+        .contains(new Ping(0, PREVIEW_10).toMessage(A, B, ExtensionKinds.PING_ANSWER));
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {PREVIEW_10, PREVIEW_10_UNFINISHED})
+  @DisplayName("the refusal ends as soon as the member runs preview 10")
+  void upgraded(long features) {
+    ping(PREVIEW_9);
+    ping(features);
     append();
     assertThat(node.takeAcknowledged()).isNotEmpty();
     assertThat(findings()).isEmpty();
@@ -77,7 +89,7 @@ class IncompatibleMemberTest {
   @Test
   @DisplayName("a member that is silent is not refused, whatever it has said before")
   void silent() {
-    ping(WITHOUT_LOG);
+    ping(PREVIEW_9);
     node.workers.pass(VALID_NANOS + INTERVAL_NANOS);
     assertThat(findings()).isEmpty();
     node.workers.pass(2 * ROUNDS_WITHOUT_PING * INTERVAL_NANOS);
@@ -88,9 +100,10 @@ class IncompatibleMemberTest {
   @DisplayName("a transport that drops the pings is reported, but its member is not refused")
   void droppedPings() {
     followWithoutPings();
-    assertThat(findings())
-        .singleElement()
-        .satisfies(finding -> assertThat(finding.problem()).contains("no ExtensionMessage"));
+    assertThat(findings()).singleElement().satisfies(finding -> {
+      assertThat(finding.problem()).contains("no ExtensionMessage");
+      assertThat(finding.advice()).contains("to preview 10 first");
+    });
     assertThat(node.node.status().lastIndex()).isOne();
     ping(Ping.OWN);
     assertThat(findings()).isEmpty();
@@ -118,7 +131,7 @@ class IncompatibleMemberTest {
             getClass().getClassLoader(), new Class<?>[] {LogStorage.class}, withDefaults))
         .bootstrap(List.of(A));
     assertThatThrownBy(builder::start)
-        .hasMessageContainingAll("must override facts and writeWithFacts", "no-extensions");
+        .hasMessageContaining("must override facts and writeWithFacts");
   }
 
   private void followWithoutPings() {

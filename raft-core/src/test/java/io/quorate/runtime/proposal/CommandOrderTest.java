@@ -201,7 +201,7 @@ class CommandOrderTest extends PlayedLeader {
     assertThat(resultOf(WireSentinels.chained(4 * step))).isEqualTo(Result.REFUSED);
     assertThat(resultOf(WireSentinels.chained(5 * step))).isEqualTo(Result.REFUSED);
     for (long number = 7 * step; number < 10 * step; number += 3) {
-      assertThat(resultOf(number)).as("an earlier release, with losses").isEqualTo(Result.APPENDED);
+      assertThat(resultOf(number)).as("unchained, with losses").isEqualTo(Result.APPENDED);
     }
   }
 

@@ -152,14 +152,15 @@ class FinishUpgradeTest {
   }
 
   @Test
-  @DisplayName("is refused while a member has not told its release")
-  void unknownMember() {
+  @DisplayName("does not wait for a member that has never run")
+  void absentMember() {
     try (var cluster = upgraded(3)) {
       cluster.change(change -> change.addLearner(NodeId.of("absent")));
+      assertThat(findings(cluster)).contains(FINDING);
 
-      assertThatThrownBy(() -> cluster.await(cluster.node(cluster.leader()).finishUpgrade()))
-          .hasMessageContaining("[absent] may still run preview 9");
-      assertThat(findings(cluster)).doesNotContain(FINDING);
+      cluster.await(cluster.node(cluster.leader()).finishUpgrade());
+
+      assertThat(cluster.propose("ann").result()).isEqualTo("CURRENT");
     }
   }
 
@@ -215,13 +216,10 @@ class FinishUpgradeTest {
         .toList();
     crashed.forEach(cluster::crash);
     crashed.forEach(cluster::restart);
-    boolean isLost = cluster.propose("between").result().equals("PREVIEW_9");
-    if (absent != null && isLost) {
-      cluster.restart(absent); // A leader that has restarted must hear its release.
-    }
+    cluster.propose("between");
     cluster.await(cluster.node(cluster.leader()).finishUpgrade());
     assertThat(cluster.propose("after").result()).isEqualTo("CURRENT");
-    if (absent != null && !isLost) {
+    if (absent != null) {
       cluster.restart(absent);
     }
     cluster.advance(Duration.ofSeconds(12));
@@ -243,7 +241,7 @@ class FinishUpgradeTest {
   }
 
   @Test
-  @DisplayName("comes before a new group gets the current rules, because a rollback must stay open")
+  @DisplayName("is not needed for a new group, which has the current rules beside an old one")
   void newGroups() throws IOException {
     AtomicBoolean isUpgraded = new AtomicBoolean();
     Map<NodeId, RaftNode<String, String>> first = new ConcurrentHashMap<>();
@@ -259,18 +257,11 @@ class FinishUpgradeTest {
         cluster.crash(id);
         cluster.restart(id);
       }
-      first.get(cluster.leader(1)).propose("bob").join();
-      List<RaftNode<String, String>> second = startGroup(cluster, 2);
-      assertThat(second.get(0).propose("ann").join().result()).isEqualTo("PREVIEW_9");
 
-      for (var nodes : List.of(List.copyOf(first.values()), second)) {
-        nodes.get(0).finishUpgrade().join();
-      }
-      cluster.awaitEqualStates();
-
-      for (var nodes : List.of(startGroup(cluster, 3), startGroup(cluster, 4))) {
-        assertThat(nodes.get(0).propose("ann").join().result()).isEqualTo("CURRENT");
-      }
+      assertThat(startGroup(cluster, 2).getFirst().propose("ann").join().result())
+          .isEqualTo("CURRENT");
+      assertThat(first.get(cluster.leader(1)).propose("bob").join().result())
+          .isEqualTo("PREVIEW_9");
     }
   }
 

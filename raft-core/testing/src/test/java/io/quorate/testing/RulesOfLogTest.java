@@ -77,9 +77,9 @@ class RulesOfLogTest {
   }
 
   @ParameterizedTest
-  @DisplayName("an upgraded cluster keeps the old ones, also on a new server and if it is empty")
-  @CsvSource({"true, true", "true, false", "false, false"})
-  void upgradedCluster(boolean hasCommands, boolean isCompacted) {
+  @DisplayName("an upgraded cluster keeps the old ones on a new server too, unless it is empty")
+  @CsvSource({"true, true, PREVIEW_9", "true, false, PREVIEW_9", "false, false, CURRENT"})
+  void upgradedCluster(boolean hasCommands, boolean isCompacted, Rules expected) {
     try (var cluster = TestCluster.start(3, 2, SHORT_LOG, RuledNames::ofPreview9, Codec.utf8())) {
       cluster.settle();
       if (hasCommands) {
@@ -101,11 +101,11 @@ class RulesOfLogTest {
       cluster.change(change -> change.addVoter(added));
       cluster.await(cluster.node(added).transferLeadership(added));
 
-      assertThat(cluster.propose("ann").result()).isEqualTo("PREVIEW_9");
+      assertThat(cluster.propose("ann").result()).isEqualTo(expected.name());
 
       cluster.settle();
       for (NodeId id : cluster.servers()) {
-        assertThat(cluster.stateMachine(id).rules).isEqualTo(Rules.PREVIEW_9);
+        assertThat(cluster.stateMachine(id).rules).isEqualTo(expected);
         assertThat(cluster.stateMachine(id).names).hasSize(hasCommands ? 2 : 1);
       }
     }

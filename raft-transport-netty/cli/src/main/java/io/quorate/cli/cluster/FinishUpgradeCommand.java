@@ -33,7 +33,8 @@ public final class FinishUpgradeCommand extends ClusterCommand {
     if (overview == null) {
       var unused = reportsBeforeChange(client);
     }
-    confirmation.require("No server can return to preview 9 afterwards.");
+    confirmation.require(
+        "The new rules can fail commands that work now, and there is no way back.");
     if (overview == null) {
       var unused = Waits.join(ToolClient.of(client).finishUpgrade());
       output.print(Map.of("finished", true), "The upgrade is finished.");
@@ -53,7 +54,7 @@ public final class FinishUpgradeCommand extends ClusterCommand {
         "The upgrade is finished",
         "Nothing was to finish",
         groupResults.isSuccess()
-            ? "No server can return to preview 9."
+            ? "All groups have the current rules."
             : AllGroupsChange.ASK_STATUS);
   }
 }

@@ -3,12 +3,8 @@ package io.quorate.transport.netty.codec;
 
 /** The versions of the protocol that one end of a connection supports. */
 public record Versions(int min, int max) {
-  /**
-   * Versions that this release supports. Preview 9 has version 4. Version 5 has the same frames,
-   * and promises that its server carries every extension and sets the limits of keys first in a
-   * term.
-   */
-  public static final Versions OWN = new Versions(4, 5);
+  /** Versions that this release supports. */
+  public static final Versions OWN = new Versions(5, 5);
 
   /** Returns the newest version that both ends support, or 0 if there is none. */
   public int newestCommon(Versions other) {

@@ -43,8 +43,9 @@ final class Handshake {
   /** The id in the Hello of an operator. */
   static final String OPERATOR = "operator";
 
-  private static final String THROUGH_PREVIEW_9 = ". Upgrade all servers and clients to preview 9"
-      + " first, or stop them all and start the newest release";
+  private static final String THROUGH_LAST_RELEASE =
+      ". Upgrade all servers and clients to preview 10"
+          + " first, or stop them all and start the newest release";
 
   private Handshake() {}
 
@@ -204,7 +205,7 @@ final class Handshake {
     return new RefusedException(
         RefusalReason.VERSION_MISMATCH,
         "node " + node + " supports versions " + versions + " of the protocol, and the caller "
-            + ofCaller + (ofCaller.max() < Versions.OWN.min() ? THROUGH_PREVIEW_9 : ""));
+            + ofCaller + (ofCaller.max() < Versions.OWN.min() ? THROUGH_LAST_RELEASE : ""));
   }
 
   /** Adds the advice to the refusal by a server that is too old to know it. */
@@ -212,7 +213,7 @@ final class Handshake {
     String explanation = refusal.getExplanation();
     return RefusalFrames.reasonOf(refusal) == RefusalReason.VERSION_MISMATCH
             && explanation.contains(" supports versions 1 to ")
-        ? RefusalFrames.of(RefusalReason.VERSION_MISMATCH, explanation + THROUGH_PREVIEW_9)
+        ? RefusalFrames.of(RefusalReason.VERSION_MISMATCH, explanation + THROUGH_LAST_RELEASE)
         : refusal;
   }
 

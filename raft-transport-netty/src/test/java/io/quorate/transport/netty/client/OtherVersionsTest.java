@@ -48,8 +48,6 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Servers and clients meet ends of other releases, whose frames the test writes. */
 @ExtendWith(LeaksFail.class)
@@ -68,10 +66,9 @@ class OtherVersionsTest {
     network.shutdown();
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {4, 5})
-  @DisplayName("a server of preview 9 or later gets extension messages and merged appends")
-  void messages(int version) throws Exception {
+  @Test
+  @DisplayName("a server of preview 10 gets extension messages and merged appends")
+  void messages() throws Exception {
     Message extension = new ExtensionMessage(LogId.OF_SERVER, A, B, 0, 9, Bytes.utf8("later"));
     Message heartbeat = new ServerHeartbeat(A, B, 1, List.of(), 0, 0, 0, 0);
     Message append = new AppendEntries(LogId.FIRST, A, B, 1, 1, EntryId.NONE, List.of(), 0, 0);
@@ -90,7 +87,7 @@ class OtherVersionsTest {
         assertThat(end.read().type()).isEqualTo(FrameType.HELLO);
         end.send(FrameType.CHALLENGE, Challenge.newBuilder().setNodeId("b").build());
         assertThat(end.read().type()).isEqualTo(FrameType.PROOF);
-        end.send(FrameType.WELCOME, welcome(version));
+        end.send(FrameType.WELCOME, welcome());
         assertThat(recorder.nextEvent()).isEqualTo("connected b");
         a.send(List.of(append, append, extension, heartbeat, append));
         assertThat(Wire.decodeMerged(end.read(), A, B)).containsExactly(append, append);
@@ -100,11 +97,11 @@ class OtherVersionsTest {
   }
 
   @Test
-  @DisplayName("a server of preview 9 gets the waiting requests in one frame")
+  @DisplayName("a server of preview 10 gets the waiting requests in one frame")
   void requests() throws Exception {
     try (ServerSocket server = RawEnd.listen()) {
       send(server, Fields.NONE, OPTIONAL);
-      try (RawEnd end = accept(server, welcome(4))) {
+      try (RawEnd end = accept(server, welcome())) {
         Frame frame = end.read();
         assertThat(frame.type()).isEqualTo(FrameType.REQUESTS);
         List<ClientRequest> requests = new ArrayList<>();
@@ -115,7 +112,7 @@ class OtherVersionsTest {
   }
 
   @Test
-  @DisplayName("a caller with an old protocol is refused, and both ends learn the way")
+  @DisplayName("a caller of preview 9 is refused, and both ends learn the way")
   void oldCaller() throws Exception {
     try (NettyTransport b =
         Untimed.transport(CLUSTER, B).listen("127.0.0.1:0").listener(recorder).build()) {
@@ -123,18 +120,18 @@ class OtherVersionsTest {
       try (RawEnd end = RawEnd.connect(b.localAddress())) {
         end.send(
             FrameType.HELLO,
-            RawEnd.hello(CLUSTER, A, B).setMinVersion(1).setMaxVersion(3).build());
+            RawEnd.hello(CLUSTER, A, B).setMinVersion(1).setMaxVersion(4).build());
         Refusal refusal = end.read().header(Refusal.parser());
         assertThat(RefusalFrames.reasonOf(refusal)).isEqualTo(RefusalReason.VERSION_MISMATCH);
         assertThat(refusal.getExplanation())
-            .contains("to preview 9 first", "start the newest release");
+            .contains("to preview 10 first", "start the newest release");
         assertThat(recorder.nextEvent()).endsWith(refusal.getExplanation());
       }
     }
   }
 
   @Test
-  @DisplayName("a client adds the way to the refusal by a server with an old protocol")
+  @DisplayName("a client adds the way to the refusal by a server of preview 9")
   void oldServer() throws Exception {
     try (ServerSocket server = RawEnd.listen()) {
       FutureRequest request = send(server, Fields.NONE).get(0);
@@ -144,16 +141,16 @@ class OtherVersionsTest {
             FrameType.REFUSAL,
             RefusalFrames.of(
                 RefusalReason.VERSION_MISMATCH,
-                "node b supports versions 1 to 3 of the protocol, and the caller 4 to 5"));
+                "node b supports versions 1 to 4 of the protocol, and the caller 5 to 5"));
         assertThatThrownBy(request.future::get)
-            .hasMessageContainingAll("to preview 9 first", "start the newest release");
+            .hasMessageContainingAll("to preview 10 first", "start the newest release");
       }
     }
   }
 
-  private static Welcome welcome(int version) {
+  private static Welcome welcome() {
     return Welcome.newBuilder()
-        .setVersion(version)
+        .setVersion(5)
         .setClusterId(CLUSTER)
         .setNodeId("b")
         .build();

@@ -131,7 +131,7 @@ class HandshakeTest {
     assertThat(answerTo(hello().setMinVersion(6).setMaxVersion(7)))
         .isEqualTo(RefusalCode.REFUSAL_CODE_VERSION_MISMATCH);
     assertThat(recorderOfB.nextEvent())
-        .isEqualTo("refused a (127.0.0.1) VERSION_MISMATCH: node b supports versions 4 to 5"
+        .isEqualTo("refused a (127.0.0.1) VERSION_MISMATCH: node b supports versions 5 to 5"
             + " of the protocol, and the caller 6 to 7");
   }
 
@@ -143,8 +143,8 @@ class HandshakeTest {
       assertThat(welcome.header(Welcome.parser()).getVersion()).isEqualTo(5);
     }
     try (RawEnd end = RawEnd.connect(b.localAddress())) {
-      Frame welcome = end.enter(hello().setMinVersion(1).setMaxVersion(4));
-      assertThat(welcome.header(Welcome.parser()).getVersion()).isEqualTo(4);
+      Frame welcome = end.enter(hello().setMinVersion(4).setMaxVersion(5));
+      assertThat(welcome.header(Welcome.parser()).getVersion()).isEqualTo(5);
     }
   }
 
