@@ -9,7 +9,6 @@ import io.quorate.ReadConsistency;
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ExpectedMachine;
 import io.quorate.client.ExpectedMachine.StandingWatch;
-import io.quorate.structures.request.Failures;
 import io.quorate.structures.request.Group;
 import io.quorate.structures.request.ThreadScheduler;
 import io.quorate.structures.session.Session;
@@ -94,12 +93,7 @@ public final class RemoteStructures {
   private record ClientGroup(RaftClient<Command, Result> client) implements Group {
     @Override
     public CompletableFuture<Applied<Result>> propose(Command command) {
-      CompletableFuture<Applied<Result>> outcome = client.propose(command);
-      return command.version() == 1
-          ? outcome
-          : outcome.exceptionally(failure -> {
-            throw Failures.ofRemoteCommand(failure);
-          });
+      return client.propose(command);
     }
 
     @Override

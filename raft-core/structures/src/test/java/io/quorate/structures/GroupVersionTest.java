@@ -8,7 +8,6 @@ import io.quorate.Entry;
 import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
 import io.quorate.StateMachine;
-import io.quorate.UnavailableException;
 import io.quorate.fixtures.Await;
 import io.quorate.fixtures.Steady;
 import io.quorate.memory.MemoryNetwork;
@@ -19,14 +18,10 @@ import io.quorate.structures.state.Command;
 import io.quorate.structures.state.Formats;
 import io.quorate.structures.state.LockName;
 import io.quorate.structures.state.Result;
-import io.quorate.structures.state.StructuresMachine;
-import io.quorate.transport.netty.NettyTransport;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -145,70 +140,6 @@ class GroupVersionTest {
           .as("a handle outlasts a restart")
           .isTrue();
       assertThat(again.lock("old").isLocked()).isTrue();
-    }
-  }
-
-  @Test
-  void aRemoteClientKeepsItsHandlesBesideAServerThatKeepsVersion2() throws Exception {
-    NettyTransport transport =
-        NettyTransport.builder("test", SELF).listen("127.0.0.1:0").build();
-    Version2 old = new Version2();
-    try (RaftNode<Command, Result> node = RaftNode.builder(old, Formats.COMMANDS)
-            .transport(transport)
-            .dataDirectory(directory)
-            .config(Steady.ALONE)
-            .clients(Formats.RESULTS)
-            .query(Formats.READ, old.machine::answer)
-            .bootstrap(List.of(SELF))
-            .start();
-        Structures remote = RemoteStructures.connect(
-            "test",
-            Await.LIMIT,
-            client -> client
-                .servers("127.0.0.1:" + transport.localAddress().getPort())
-                .timeout(Await.LIMIT))) {
-      node.change(change -> change.version(2)).join();
-      List<LockHandle> handles = new ArrayList<>();
-      for (String name : List.of("a", "b")) {
-        handles.add(remote
-            .leasedLock(name)
-            .withLease(Duration.ofSeconds(8))
-            .withAutoRenewal()
-            .acquire());
-      }
-      assertThatThrownBy(remote.map("m").transaction().put("k", "v")::commit)
-          .isInstanceOf(UnavailableException.class)
-          .hasMessageContaining("quorate version 3");
-
-      Await.until(() -> old.renewed.size() == 2);
-      assertThat(handles).allMatch(LockHandle::release);
-      assertThat(node.status().configuration().version()).isEqualTo(2);
-    }
-  }
-
-  /** Keeps version 2 and refuses later commands, as a leader of preview 9 does. */
-  private static final class Version2 implements StateMachine<Command, Result> {
-    final StructuresMachine machine = new StructuresMachine();
-    final Set<String> renewed = ConcurrentHashMap.newKeySet();
-
-    @Override
-    public int version() {
-      return 2;
-    }
-
-    @Override
-    public void validate(Command command) {
-      if (command.version() > 2) {
-        throw new IllegalArgumentException("the command needs version 3 of the structures");
-      }
-    }
-
-    @Override
-    public Result apply(Entry<Command> entry) {
-      if (entry.command() instanceof Command.RenewHandle renewal) {
-        renewed.add(renewal.lock());
-      }
-      return machine.apply(entry);
     }
   }
 

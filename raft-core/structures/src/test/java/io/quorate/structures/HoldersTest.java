@@ -63,21 +63,13 @@ class HoldersTest {
   }
 
   @Test
-  void noHandleIsLostBeforeTheRaiseOrAfterARestoreOfVersion2() throws Exception {
+  void noHandleIsLostIfItsFirstRenewalComesBeforeTheRaise() throws Exception {
     process.version = 2;
     List<LockHandle> handles = take(10);
-    assertThat(entriesInALease()).isEqualTo(4 + 40);
-    byte[] backup = process.snapshot();
-    process.version = 3;
-    process.advance(Duration.ofSeconds(11));
-    assertThat(entriesInALease()).isEqualTo(4);
-    process.isDelayed = command -> true;
     process.advance(LEASE.dividedBy(2));
-    process.isDelayed = command -> false;
-    process.version = 2;
-    process.restore(backup);
-    process.advance(Duration.ofSeconds(11));
-    assertThat(entriesInALease()).isEqualTo(4 + 40);
+    process.version = 3;
+    process.advance(LEASE);
+    assertThat(entriesInALease()).isEqualTo(4);
     assertThat(handles).allMatch(LockHandle::isHeld);
   }
 

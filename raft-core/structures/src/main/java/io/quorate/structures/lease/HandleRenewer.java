@@ -82,10 +82,8 @@ final class HandleRenewer {
 
   /** Renews a handle that is due, unless its renewal is under way. */
   void renew(Lease lease, long millis) {
-    submit(enqueue(lease, millis), batchSize, millis);
-  }
-
-  private void submit(List<Turn> due, int size, long millis) {
+    List<Turn> due = enqueue(lease, millis);
+    int size = batchSize;
     int from = 0;
     try {
       for (; from < due.size(); from += size) {
@@ -151,11 +149,6 @@ final class HandleRenewer {
     RuntimeException cause = Failures.unwrap(failure);
     if (RaftException.reasonOf(cause) == FailureReason.TOO_LARGE) {
       batchSize = Math.max(1, Math.min(batchSize, batch.size() / 4));
-    } else if (batch.size() > 1 && Failures.isOldVersion(cause)) {
-      // A leader of preview 9 keeps a group at version 2, which renews only one handle at a time.
-      markQueued(batch, 0, true);
-      submit(batch, 1, millis);
-      return;
     }
     pause(batch, LeaseShares.tickNanos(millis) / 2);
   }

@@ -66,23 +66,6 @@ public final class Failures {
         "the fencing token " + fence + " does not belong to a present holder or leader");
   }
 
-  /** Returns whether the group has refused a command because of its version. */
-  public static boolean isOldVersion(Throwable failure) {
-    return String.valueOf(unwrap(failure).getMessage()).contains(Result.RAISE_FIRST);
-  }
-
-  /**
-   * Returns the failure of a remote command. A server of preview 9 calls a command invalid if the
-   * group lacks its version, although the same command can succeed later.
-   */
-  public static RuntimeException ofRemoteCommand(Throwable failure) {
-    RuntimeException cause = unwrap(failure);
-    return String.valueOf(cause.getMessage())
-            .matches(".*the command needs version . of the structures")
-        ? new UnavailableException(Result.RAISE_FIRST)
-        : cause;
-  }
-
   public static IllegalStateException closed() {
     return new IllegalStateException("the Structures are closed");
   }

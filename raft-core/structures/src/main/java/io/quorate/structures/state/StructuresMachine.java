@@ -49,6 +49,10 @@ public final class StructuresMachine
     this(ownLimits, new LeaseObserver() {}, () -> 1);
   }
 
+  public StructuresMachine(@Nullable Limits ownLimits, LeaseObserver observer) {
+    this(ownLimits, observer, () -> 1);
+  }
+
   /**
    * Creates an empty state.
    *
