@@ -23,27 +23,12 @@ public enum RequestFlag {
    * The client accepts a backup that no quorum has confirmed. A server that ignores this can at
    * most fail to take the backup.
    */
-  UNCONFIRMED_BACKUP(ClientFieldNumbers.UNCONFIRMED_BACKUP),
-
-  /**
-   * The client takes the finding {@code degraded}, which a server of preview 9 otherwise leaves
-   * out.
-   */
-  ADVISORIES(ClientFieldNumbers.ADVISORIES);
+  UNCONFIRMED_BACKUP(ClientFieldNumbers.UNCONFIRMED_BACKUP);
 
   private final int number;
 
   RequestFlag(int number) {
     this.number = number;
-  }
-
-  /** Returns the fields of a request, with {@link #ADVISORIES} if it asks for reports. */
-  public static Fields withAdvisories(ClientRequest.Action action, Fields fields) {
-    return action instanceof ClientRequest.Status
-            || action instanceof ClientRequest.ListGroups
-            || action instanceof ClientRequest.ListGroupsOf
-        ? ADVISORIES.addTo(fields)
-        : fields;
   }
 
   /** Returns these fields and this flag. */

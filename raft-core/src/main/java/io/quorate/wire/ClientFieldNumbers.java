@@ -4,14 +4,13 @@ package io.quorate.wire;
 /**
  * The numbers of all {@link Fields} in the requests of clients and in their responses. Both share
  * one range, so that a number has one meaning. A released number never changes and is never used
- * again, such as 23, 32, 33 and 42. Each comment names the class that has the format.
+ * again, such as 23, 24, 32, 33 and 42. Each comment names the class that has the format.
  */
 public final class ClientFieldNumbers {
   // RequestFlag, in requests
   public static final int SKIP_CHECKS = 20;
   public static final int NAMED_BACKUP_SERVER = 21;
   public static final int UNCONFIRMED_BACKUP = 22;
-  public static final int ADVISORIES = 24;
 
   // IdentityFields, in requests and responses
   public static final int IDENTITY = 30;

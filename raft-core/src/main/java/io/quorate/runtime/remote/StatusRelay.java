@@ -4,7 +4,6 @@ package io.quorate.runtime.remote;
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.RelayedStatus;
-import io.quorate.client.RequestFlag;
 import io.quorate.message.ExtensionMessage;
 import io.quorate.message.Message;
 import io.quorate.model.Bytes;
@@ -86,11 +85,9 @@ public final class StatusRelay implements Workers.Handler<Runnable> {
     if (number == 0) {
       responder.accept(failure("cannot ask " + member + " now"));
     } else {
-      // The client's other fields stay here, because they can have any size.
-      RequestFlag flag = RequestFlag.ADVISORIES;
-      Fields fields = flag.isAskedBy(request) ? flag.addTo(Fields.NONE) : Fields.NONE;
-      var bare =
-          new ClientRequest(request.group(), request.timeoutMillis(), request.action(), fields);
+      // The client's fields stay here, because they can have any size.
+      var bare = new ClientRequest(
+          request.group(), request.timeoutMillis(), request.action(), Fields.NONE);
       send(member, RelayedStatus.QUESTION, number, bare.toBytes());
     }
   }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.RelayedStatus;
-import io.quorate.client.RequestFlag;
 import io.quorate.message.ExtensionMessage;
 import io.quorate.message.Message;
 import io.quorate.model.Bytes;
@@ -14,14 +13,13 @@ import io.quorate.model.GroupId;
 import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.SteppedWorkers;
-import io.quorate.wire.Fields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** Server A fetches the status of B. Server C has an earlier release. */
+/** Server A fetches the status of B. Server C answers no pings. */
 class StatusRelayTest {
   private static final NodeId A = NodeId.of("a");
   private static final NodeId B = NodeId.of("b");
@@ -63,25 +61,8 @@ class StatusRelayTest {
   }
 
   @Test
-  @DisplayName("the member learns whether the client takes advisories")
-  void passesFlag() {
-    ask(B);
-    var list = new ClientRequest.ListGroupsOf(B, 1);
-    a.ask(
-        B,
-        new ClientRequest(GroupId.FIRST, 1, list, RequestFlag.withAdvisories(list, Fields.NONE)),
-        answer -> {});
-
-    assertThat(sent)
-        .map(one ->
-            ClientRequest.fromBytes(RelayedStatus.of((ExtensionMessage) one).content()))
-        .map(RequestFlag.ADVISORIES::isAskedBy)
-        .containsExactly(false, true);
-  }
-
-  @Test
-  @DisplayName("a server without the feature gets no question")
-  void olderMember() {
+  @DisplayName("a server that is not heard gets no question")
+  void unheardMember() {
     ask(C);
 
     assertThat(sent).isEmpty();

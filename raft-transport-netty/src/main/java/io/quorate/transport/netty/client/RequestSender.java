@@ -13,7 +13,6 @@ import io.quorate.client.ExpectedIdentity.Origin;
 import io.quorate.client.GroupIdentity;
 import io.quorate.client.IdentityFields;
 import io.quorate.client.PredecessorField;
-import io.quorate.client.RequestFlag;
 import io.quorate.client.StatusFormat;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
@@ -172,11 +171,10 @@ final class RequestSender {
         || (about.value() == group.value()
             && !(action instanceof ClientRequest.ListGroups)
             && !(action instanceof ClientRequest.ListGroupsOf));
-    Fields own = RequestFlag.withAdvisories(action, fields);
-    Fields sent = isChecked ? guard.expected().addTo(own, link.address()) : own;
+    Fields sent = isChecked ? guard.expected().addTo(fields, link.address()) : fields;
     Request request = new Request(
         link, new ClientRequest(about, millis, action, sent), kind, now, limit, handler);
-    request.withoutIdentity = isChecked && !guard.expected().identity().isKnown() ? own : null;
+    request.withoutIdentity = isChecked && !guard.expected().identity().isKnown() ? fields : null;
 
     link.send(request);
     if (!toFlush.contains(link)) {
