@@ -55,10 +55,7 @@ import org.jspecify.annotations.Nullable;
 public final class StateDirectory implements AutoCloseable {
   private static final String CURRENT = "current";
 
-  /**
-   * The whole new state, which counts only without {@code current}. The name has no leading dot,
-   * because preview 9 would then overlook it, and start empty.
-   */
+  /** The whole new state, which counts only without {@code current}. */
   private static final String RESTORED = "quorate-restored";
 
   /** Beginning of the names that a start removes. */

@@ -136,7 +136,9 @@ public final class DigestScheduler {
         : LARGE_INTERVAL_MILLIS;
   }
 
-  /** Preview 9 takes the digest of a large state at the end of the first second of its period. */
+  /**
+   * A period ends with a first second, because stored digests and other servers have that phase.
+   */
   private long dueAfter(LogEntry entry) {
     long interval = intervalMillis();
     return entry.time() - Math.floorMod(entry.time() - INTERVAL_MILLIS, interval) + interval;

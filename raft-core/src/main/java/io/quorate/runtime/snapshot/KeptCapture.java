@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  *       acknowledges a snapshot before the restore, and a database changes some files in place, so
  *       a crash or a rollback could find no intact snapshot.
  *   <li>durable captures, because they would pin files across restarts
- *   <li>a checksum at the end, which saves the first read, because followers of preview 9 identify
- *       a transfer by its checksum
+ *   <li>a checksum at the end, which saves the first read, because followers identify a transfer by
+ *       its checksum
  * </ul>
  */
 final class KeptCapture {

@@ -24,10 +24,6 @@ export function facts(state, verdict) {
     hasMany && h('span', {}, count(state.groupCount, 'group')),
     state.identity
       ? h('span', {}, hasMany ? `Identity of group ${state.firstGroup}: ` : 'Identity ', h('code', {}, state.identity))
-      : h('span', {}, `No identity, because ${whyNoIdentity(state)}`),
+      : h('span', {}, 'No identity, because the cluster has not formed yet'),
   ];
-}
-
-function whyNoIdentity(state) {
-  return state.group?.commit > 0 ? 'the release of the servers does not tell it' : 'the cluster has not formed yet';
 }

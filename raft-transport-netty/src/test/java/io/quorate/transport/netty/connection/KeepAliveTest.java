@@ -147,11 +147,11 @@ class KeepAliveTest {
   }
 
   @Test
-  @DisplayName("a client is not quiet with an earlier server, or one with a short deadAfter")
+  @DisplayName("a client is not quiet with a server that has a short deadAfter")
   void tolerance() {
-    assertThat(List.of(Duration.ZERO, Duration.ofSeconds(7), DEFAULTS.clientDeadAfter()))
+    assertThat(List.of(Duration.ofSeconds(7), DEFAULTS.clientDeadAfter()))
         .map(ofServer -> QuietKeepAlive.isTolerated(DEFAULTS.deadAfter(), ofServer))
-        .containsExactly(false, false, true);
+        .containsExactly(false, true);
   }
 
   @Test
