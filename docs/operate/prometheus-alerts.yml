@@ -144,12 +144,12 @@ groups:
         expr: raft_findings{kind="incompatible"} > 0
         for: 1m
         labels: {severity: warning}
-        annotations: {summary: "{{ $labels.job }}, {{ $labels.node }}: a member's release, log or transport does not work with this server: see the server's log"}
+        annotations: {summary: "{{ $labels.job }}, {{ $labels.node }}: a member's release or transport does not work with this server: see the server's log"}
       - alert: QuorateUpgradeUnfinished
         expr: raft_findings{kind="upgrade-unfinished"} > 0
         for: 10m
         labels: {severity: warning}
-        annotations: {summary: "{{ $labels.job }}, {{ $labels.node }}: commands still follow the rules of preview 9: run quorate finish-upgrade once you will not roll back"}
+        annotations: {summary: "{{ $labels.job }}, {{ $labels.node }}: commands still follow the rules of preview 9: rehearse, and then run quorate finish-upgrade"}
       - alert: QuorateStateDiffers
         expr: raft_findings{kind="state-differs"} > 0
         labels: {severity: critical}
