@@ -48,7 +48,7 @@
 
   <properties>
     <!-- The name in the manifests, in the log and in the output of the CLI. -->
-    <quorate.release>preview 10</quorate.release>
+    <quorate.release>preview 11</quorate.release>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>

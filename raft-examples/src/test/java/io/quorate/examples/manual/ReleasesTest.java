@@ -68,6 +68,9 @@ class ReleasesTest {
         .as("the releases that .ci/freeze-release has frozen")
         .containsExactlyInAnyOrderElementsOf(commits.keySet());
 
+    // Only preview 3 has written this JSON, and the releases up to preview 9 have copies of it.
+    files.values().forEach(names -> names.removeIf(name -> name.endsWith(" json-jdk-25.txt")));
+
     // The files of the first release are samples for its conversion.
     List<String> releases = List.copyOf(commits.keySet());
     for (int i = 2; i < releases.size(); i++) {

@@ -12,6 +12,7 @@ import io.quorate.CommandFailedException;
 import io.quorate.RaftServer;
 import io.quorate.fixtures.Await;
 import io.quorate.fixtures.Frozen;
+import io.quorate.model.Bytes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,6 +45,6 @@ class FailuresFormatsWriter {
       Files.writeString(directory.resolve("diary.txt"), text(node, diary));
       Frozen.unzip(kind.archive(StoredFailures.ARCHIVE).zip(directory), copy);
     }
-    StoredFailures.assertContinue(kind, copy);
+    StoredFailures.assertContinue(kind, copy, Bytes.EMPTY);
   }
 }

@@ -24,8 +24,8 @@ import java.util.List;
 
 /**
  * The content of {@code failures.zip}: a server with a database, as a crash would leave it. So many
- * commands with idempotency keys have failed that the hard state abbreviates their list, and a
- * required fact says so. Beside the server, the archive has the database and {@code diary.txt}.
+ * commands with idempotency keys have failed that the hard state abbreviates their list. Beside the
+ * server, the archive has the database and {@code diary.txt}.
  */
 final class StoredFailures {
   static final String ARCHIVE = "failures.zip";
@@ -36,8 +36,8 @@ final class StoredFailures {
 
   private static final GroupId GROUP = new GroupId(IN_DATABASE);
 
-  /** The required field 1,001, which is empty. */
-  private static final Bytes FACTS =
+  /** The empty required field 1,001, by which the releases up to preview 9 mark such a list. */
+  static final Bytes OLD_FACTS =
       Bytes.wrap(HexFormat.of().parseHex("00000001" + "000003e9" + "00000000"));
 
   private StoredFailures() {}
@@ -46,11 +46,11 @@ final class StoredFailures {
     return "failed-" + failure;
   }
 
-  /** Checks that a server with these files still knows which commands have failed. */
-  static void assertContinue(LogKind kind, Path data) throws IOException {
+  /** Checks that a server with these files and facts still knows which commands have failed. */
+  static void assertContinue(LogKind kind, Path data, Bytes facts) throws IOException {
     try (LogStorage log = kind.log(data)) {
       assertThat(log.recover(GROUP).orElseThrow().hardState().leftOut()).hasSizeLessThan(FAILURES);
-      assertThat(log.facts(GROUP)).isEqualTo(FACTS);
+      assertThat(log.facts(GROUP)).isEqualTo(facts);
     }
     String stored = Files.readString(data.resolve("diary.txt"));
     Instant expiry =

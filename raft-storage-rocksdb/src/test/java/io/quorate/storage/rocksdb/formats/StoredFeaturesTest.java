@@ -20,6 +20,7 @@ import io.quorate.RaftServer;
 import io.quorate.Recovery;
 import io.quorate.fixtures.Await;
 import io.quorate.fixtures.Frozen;
+import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.spi.LogStorage;
 import java.io.IOException;
@@ -121,7 +122,8 @@ class StoredFeaturesTest {
   @DisplayName("a database that has crashed with many failed commands still leaves them out")
   void knowsFailedCommands(LogKind kind, Path archive) throws IOException {
     Frozen.unzip(archive, data);
-    StoredFailures.assertContinue(kind, data);
+    boolean isMarked = archive.getParent().getFileName().toString().matches("preview-[1-9]");
+    StoredFailures.assertContinue(kind, data, isMarked ? StoredFailures.OLD_FACTS : Bytes.EMPTY);
   }
 
   @ParameterizedTest

@@ -51,11 +51,7 @@ class NetworkFormatTest {
   @MethodSource("lastRelease")
   @DisplayName("the fields of headers keep their numbers and types")
   void fields(Path release) throws IOException {
-    // Preview 9 has only read these messages, to recognise preview 1.
-    List<String> frozen = Files.readAllLines(release.resolve("fields.txt")).stream()
-        .filter(field -> !field.contains(".FirstRelease"))
-        .toList();
-    assertThat(fields()).containsAll(frozen);
+    assertThat(fields()).containsAll(Files.readAllLines(release.resolve("fields.txt")));
   }
 
   @Test
