@@ -28,8 +28,9 @@ jobs:
         with:
           # The guards build the last release from the history.
           fetch-depth: ${{ (matrix.pass == 'guards' || matrix.pass == 'thorough') && '0' || '1' }}
+      # The guards run the last release on the JDK from which its users upgrade.
       - uses: actions/setup-java@v5
-        if: matrix.pass == 'samples'
+        if: matrix.pass == 'guards' || matrix.pass == 'thorough'
         with:
           distribution: temurin
           java-version: 17
