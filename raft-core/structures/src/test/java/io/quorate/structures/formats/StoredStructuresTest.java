@@ -59,7 +59,7 @@ class StoredStructuresTest {
   @MethodSource("withRegistrations")
   @DisplayName("a stored registration has the name by which today's servers recognize one")
   void restoresARegistration(Path file) throws IOException {
-    StructuresMachine state = restore(snapshots(Files.readAllLines(file)).get(5)).machine;
+    StructuresMachine state = restore(snapshots(lines(file)).get(5)).machine;
     assertThat(state
             .answer(new Question.Holder(Version2FormatsWriter.REGISTRATION))
             .number())
@@ -71,14 +71,14 @@ class StoredStructuresTest {
   @MethodSource("transcripts")
   @DisplayName("the stored commands give the same results, digests and deadlines")
   void replaysTheLog(Path file) throws IOException {
-    assertRepeats(new Transcript(), Files.readAllLines(file));
+    assertRepeats(new Transcript(), lines(file));
   }
 
   @ParameterizedTest
   @MethodSource("transcripts")
   @DisplayName("each stored snapshot continues like the state from which it was taken")
   void continuesFromSnapshots(Path file) throws IOException {
-    List<String> lines = Files.readAllLines(file);
+    List<String> lines = lines(file);
     for (String snapshot : snapshots(lines)) {
       assertRepeats(restore(snapshot), lines.subList(lines.indexOf(snapshot), lines.size()));
     }
@@ -88,7 +88,7 @@ class StoredStructuresTest {
   @MethodSource("ofVersion1")
   @DisplayName("the first snapshot has its lock, waiters, leader, counters and map")
   void restoresTheContent(Path file) throws IOException {
-    StructuresMachine state = restore(snapshots(Files.readAllLines(file)).get(0)).machine;
+    StructuresMachine state = restore(snapshots(lines(file)).get(0)).machine;
     LockName lock = new LockName(false, "invoices");
 
     assertThat(state.answer(new Question.Holder(lock)).number()).isPositive();
@@ -106,7 +106,7 @@ class StoredStructuresTest {
   @MethodSource("ofVersion2")
   @DisplayName("a server that restores a snapshot of version 2 counts each lease of that version")
   void restoresTheLeases(Path file) throws IOException {
-    assertThat(restore(snapshots(Files.readAllLines(file)).get(0)).leases)
+    assertThat(restore(snapshots(lines(file)).get(0)).leases)
         .containsOnly(
             entry(Version2FormatsWriter.HOLDER, 90_000L),
             entry(Version2FormatsWriter.WAITER, 80_000L),
@@ -119,7 +119,7 @@ class StoredStructuresTest {
   @MethodSource("ofVersion3")
   @DisplayName("the ephemeral entries in a snapshot of version 3 still end with their owner")
   void restoresEphemeralEntries(Path file) throws IOException {
-    Transcript restored = restore(snapshots(Files.readAllLines(file)).get(3));
+    Transcript restored = restore(snapshots(lines(file)).get(3));
     Question keys = new Question.Keys("services", "", 10);
     assertThat(restored.machine.answer(keys).texts()).containsExactly("a", "b");
 
@@ -144,13 +144,22 @@ class StoredStructuresTest {
         Formats.READ.question(),
         "watch",
         Formats.WATCH.question());
-    for (String line : Files.readAllLines(file)) {
+    for (String line : lines(file)) {
       String[] step = line.substring(0, line.indexOf(Transcript.ARROW)).split(" ", -1);
       Codec<?> codec = codecs.get(step[0]);
       if (codec != null) {
         assertThat(rewrite(codec, step[step.length - 1])).isEqualTo(step[step.length - 1]);
       }
     }
+  }
+
+  /**
+   * Leaves out the question for the group's version, which only clients of preview 9 have asked.
+   */
+  private static List<String> lines(Path file) throws IOException {
+    return Files.readAllLines(file).stream()
+        .filter(line -> !line.startsWith("read 0109" + Transcript.ARROW))
+        .toList();
   }
 
   private static <T> String rewrite(Codec<T> codec, String hex) {

@@ -48,9 +48,6 @@ final class Transcript {
   /** The milliseconds that the last renewal or restore has given to each lease of version 2. */
   final Map<ClaimId, Long> leases = new HashMap<>();
 
-  /** The version of the last entry. */
-  private int version = 1;
-
   Transcript() {
     LeaseObserver observer = new LeaseObserver() {
       @Override
@@ -58,7 +55,7 @@ final class Transcript {
         leases.put(id, millis);
       }
     };
-    machine = new StructuresMachine(null, observer, () -> version);
+    machine = new StructuresMachine(null, observer);
   }
 
   /** Runs the left side of a line, and returns the right side. A snapshot is not restored. */
@@ -91,7 +88,7 @@ final class Transcript {
   }
 
   private Result apply(String[] words, Command command) {
-    version = words.length > 4 ? Integer.parseInt(words[3]) : 1;
+    int version = words.length > 4 ? Integer.parseInt(words[3]) : 1;
     return machine.apply(
         new Entry<>(1, Long.parseLong(words[1]), Instant.parse(words[2]), command, version));
   }

@@ -59,11 +59,9 @@ class Version2FormatsWriter {
     long fence = apply(Status.YES, new Acquire(HOLDER, LOCK, 60_000, false, "")).number();
     apply(Status.QUEUED, new Acquire(OLD_WAITER, LOCK, 70_000, true, ""));
     apply(Status.OLD_VERSION, new Detach(HOLDER, fence, 1_000));
-    read(new Question.Version());
 
     version = 2;
     apply(Status.YES, renew(HOLDER, fence, 90_000));
-    read(new Question.Version());
     apply(Status.QUEUED, new Acquire(WAITER, LOCK, 80_000, true, ""));
     apply(Status.YES, new Acquire(LEADER, new LockName(true, "invoices"), 3_600_000, true, "a"));
     long handle = takeHandle(HANDLE, "export");
