@@ -34,7 +34,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -420,9 +419,7 @@ public final class Structures implements AutoCloseable {
         ThreadScheduler scheduler)
         throws IOException {
       LeaseExpirer expirer = new LeaseExpirer(scheduler);
-      AtomicReference<@Nullable RaftNode<?, ?>> started = new AtomicReference<>();
-      StructuresMachine machine =
-          new StructuresMachine(limits, expirer, () -> versionOf(started.get()));
+      StructuresMachine machine = new StructuresMachine(limits, expirer);
       RaftNode.Builder<Command, Result> builder = builders.apply(machine);
       if (allowsClients) {
         builder
@@ -432,7 +429,6 @@ public final class Structures implements AutoCloseable {
       }
       settings.accept(builder);
       RaftNode<Command, Result> node = builder.start();
-      started.set(node);
       expirer.start(
           new LeaseExpirer.Server(node::propose, () -> node.status().role() == RaftRole.LEADER));
       NodeGroup group = new NodeGroup(node, machine, limits);
@@ -442,12 +438,6 @@ public final class Structures implements AutoCloseable {
           || session.keeper().hasHolders()
           || !session.handles().heldLocks().isEmpty());
       return new Structures(session, node);
-    }
-
-    /** Returns the answer to {@link Question.Version}. A group that has not formed shows 1. */
-    private static int versionOf(@Nullable RaftNode<?, ?> node) {
-      int version = node == null ? 1 : node.status().configuration().version();
-      return version == 1 ? (int) Question.Version.RISING : version;
     }
 
     /** Publishes the limits even if this server itself never sends a command. */

@@ -54,7 +54,7 @@ final class LeaseWorkload implements Resident<Command, Result, StructuresMachine
   public StructuresMachine stateMachine() {
     SimulatedServerClock clock =
         new SimulatedServerClock(1 + LeaseOracle.DRIFT * rates.nextDouble(), () -> host);
-    StructuresMachine machine = new StructuresMachine(null, clock.observer(() -> oracle), () -> 3);
+    StructuresMachine machine = new StructuresMachine(null, clock.observer(() -> oracle));
     clocks.put(machine, clock);
     return machine;
   }

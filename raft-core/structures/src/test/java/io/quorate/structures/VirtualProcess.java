@@ -98,7 +98,7 @@ final class VirtualProcess implements Group, Scheduler {
   LongSupplier watchDelay;
 
   final LeaseExpirer expirer = new LeaseExpirer(new ServerTimer());
-  final StructuresMachine machine = new StructuresMachine(null, expirer, () -> version);
+  final StructuresMachine machine = new StructuresMachine(null, expirer);
   private Instant time = Instant.EPOCH;
   private final TreeMap<Long, List<Runnable>> timers = new TreeMap<>();
   private final List<Runnable> watches = new ArrayList<>();

@@ -253,8 +253,6 @@ public final class Formats {
       return contains.key().write(out.number(6));
     } else if (question instanceof Question.Size size) {
       return out.number(7).text(size.map());
-    } else if (question instanceof Question.Version) {
-      return out.number(9);
     } else if (question instanceof Question.Entries page) {
       return out.number(10).text(page.map()).text(page.prefix()).text(page.after());
     } else if (question instanceof Question.Changes changes) {
@@ -285,7 +283,7 @@ public final class Formats {
       case 6 -> new Question.Contains(MapKey.read(in));
       case 7 -> new Question.Size(in.text());
       case 8 -> new Question.Keys(in.text(), in.text(), in.count());
-      case 9 -> new Question.Version();
+      // Clients of preview 9 have used the number 9.
       case 10 -> new Question.Entries(in.text(), in.text(), in.text());
       case 11 -> new Question.Changes(in.text(), in.text(), in.number());
       case 12 -> new Question.EndedTokens(in.list(Decoder::number));

@@ -46,14 +46,6 @@ public sealed interface Question {
     }
   }
 
-  /**
-   * Clients of preview 9 ask this before their first command of version 2 or 3. The number is the
-   * version of the group, or {@link #RISING} if they should ask again.
-   */
-  record Version() implements Question {
-    public static final long RISING = 0;
-  }
-
   /** The value is a {@link Page} of the first entries after a key. It is the last one if empty. */
   record Entries(String map, String prefix, String after) implements Question {
     public Entries {

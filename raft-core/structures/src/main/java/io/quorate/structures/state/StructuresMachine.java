@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The state machine of all structures. It returns each refusal as a result, and never throws. */
@@ -30,7 +29,6 @@ public final class StructuresMachine
 
   private final @Nullable Limits ownLimits;
   private final LeaseObserver observer;
-  private final IntSupplier configuredVersion;
   private final HeapCheck heap = new HeapCheck();
   private State state;
 
@@ -46,11 +44,7 @@ public final class StructuresMachine
 
   /** Creates an empty state whose leases nobody measures; see the last constructor. */
   public StructuresMachine(@Nullable Limits ownLimits) {
-    this(ownLimits, new LeaseObserver() {}, () -> 1);
-  }
-
-  public StructuresMachine(@Nullable Limits ownLimits, LeaseObserver observer) {
-    this(ownLimits, observer, () -> 1);
+    this(ownLimits, new LeaseObserver() {});
   }
 
   /**
@@ -58,14 +52,10 @@ public final class StructuresMachine
    *
    * @param ownLimits the only limits that can be proposed on this server, so that remote clients
    *     cannot choose others. They have no effect before they are in the log.
-   * @param configuredVersion returns the version in the configuration of the group, or
-   *     {@link Question.Version#RISING}. The state learns of a version only with its first command.
    */
-  public StructuresMachine(
-      @Nullable Limits ownLimits, LeaseObserver observer, IntSupplier configuredVersion) {
+  public StructuresMachine(@Nullable Limits ownLimits, LeaseObserver observer) {
     this.ownLimits = ownLimits;
     this.observer = observer;
-    this.configuredVersion = configuredVersion;
     this.state = new State(Limits.DEFAULT, 0, 0, observer);
     this.usage = Usage.of(state);
   }
@@ -189,8 +179,6 @@ public final class StructuresMachine
       return state.maps.lookup(contains.key()).isYes() ? Result.YES : Result.NO;
     } else if (question instanceof Question.Size size) {
       return Result.of(state.maps.keysOf(size.map()).size());
-    } else if (question instanceof Question.Version) {
-      return Result.of(groupVersion());
     } else if (question instanceof Question.Entries entries) {
       return state.maps.entries(entries);
     } else if (question instanceof Question.Changes changes) {
@@ -302,10 +290,5 @@ public final class StructuresMachine
     usage = Usage.of(state);
     planOrphans();
     lastTime = state.sequence.last() / 1000;
-  }
-
-  private int groupVersion() {
-    int configured = configuredVersion.getAsInt();
-    return state.version > 1 ? Math.max(configured, state.version) : configured;
   }
 }

@@ -26,16 +26,14 @@ class Version2Test {
       new Command.Expire(List.of(new Command.Expiry(new ClaimId(7, 1), 3, 80_000))),
       new Command.ReleaseHandle("a", 1_000_000, 70_000));
 
-  private static final List<Question> NEW_QUESTIONS = List.of(
-      new Question.Version(),
-      new Question.Entries("m", "k", ""),
-      new Question.Changes("m", "k", 0));
+  private static final List<Question> NEW_QUESTIONS =
+      List.of(new Question.Entries("m", "k", ""), new Question.Changes("m", "k", 0));
 
   // Logs, snapshots and clients of users contain these formats, so the samples never change.
   private static final String STORED_COMMANDS =
       "010a0701c0843de0d403 010b0161c0843d90bf05 01090107010380f104 010c0161c0843df0a20" + "4 ";
   private static final String STORED_QUESTIONS =
-      "0109>01000200 010a016d016b00>010000010901016bc3843d010176 010b016d016b00>0100c38"
+      "010a016d016b00>010000010901016bc3843d010176 010b016d016b00>0100c38"
           + "43d010901016bc3843d010176 ";
   private static final String STORED_SNAPSHOT =
       "51535452000000020000000fa08d06904ea08d0690a10f8080804000000000000f42430000000000"
