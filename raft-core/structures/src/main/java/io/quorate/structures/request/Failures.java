@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The meaning of failed and refused requests. */
 public final class Failures {
+  private static final String CLOSED = "the Structures are closed";
+
   private Failures() {}
 
   /** Returns the exception that a future has wrapped. */
@@ -30,13 +32,21 @@ public final class Failures {
     return cause instanceof RuntimeException unchecked ? unchecked : new CompletionException(cause);
   }
 
-  /** Waits without regard to interrupts, and throws the exception of the future itself. */
+  /** Waits without regard to interrupts, and throws the failure with the caller's stack trace. */
   public static <T> T join(CompletableFuture<T> future) {
     try {
       return Waits.join(future);
     } catch (CompletionException e) {
-      throw unwrap(e);
+      throw forCaller(unwrap(e));
     }
+  }
+
+  /** Copies the failures of a process's lease, for which many threads can wait together. */
+  private static RuntimeException forCaller(RuntimeException failure) {
+    if (failure instanceof LimitExceededException) {
+      return new LimitExceededException(String.valueOf(failure.getMessage()));
+    }
+    return CLOSED.equals(failure.getMessage()) ? closed() : RaftException.forCaller(failure);
   }
 
   public static boolean mayHaveApplied(Throwable failure) {
@@ -57,7 +67,8 @@ public final class Failures {
       case YES, NO, QUEUED -> result;
       case OVER_LIMIT -> throw new LimitExceededException(Printable.line(result.text()));
       case STALE_FENCE -> throw staleFence(result.number());
-      case OLD_VERSION -> throw new UnavailableException(Result.RAISE_FIRST);
+      case OLD_VERSION ->
+        throw RaftException.forCaller(new UnavailableException(Result.RAISE_FIRST));
     };
   }
 
@@ -67,7 +78,7 @@ public final class Failures {
   }
 
   public static IllegalStateException closed() {
-    return new IllegalStateException("the Structures are closed");
+    return new IllegalStateException(CLOSED);
   }
 
   /** Sends a request, and turns what it throws at once into a failure of its future. */
