@@ -6,12 +6,14 @@ import io.quorate.DurableStateMachine;
 import io.quorate.RaftNode;
 import io.quorate.RaftServer;
 import io.quorate.StateMachine;
+import io.quorate.json.BlockingCaller;
 import io.quorate.json.Caller;
 import io.quorate.json.TypedStateMachine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.aot.BeanRegistrationAotProcessor;
@@ -71,18 +73,27 @@ final class NodeRegistrar implements BeanDefinitionRegistryPostProcessor {
     node.setLazyInit(false);
     registry.registerBeanDefinition("raftNode", node);
     if (HAS_JSON && namesOf(beans, TypedStateMachine.class).contains(machine.bean())) {
-      registry.registerBeanDefinition("raftCaller", caller(beans, machine));
+      registerCallers(registry, beans, machine);
     }
   }
 
   @SuppressWarnings({"unchecked", "rawtypes"}) // The node was started for this state machine.
-  private static RootBeanDefinition caller(ConfigurableListableBeanFactory beans, Machine machine) {
-    RootBeanDefinition caller = new RootBeanDefinition(Caller.class);
-    caller.setTargetType(
-        ResolvableType.forClassWithGenerics(Caller.class, machine.commands().getGeneric(0)));
-    caller.setInstanceSupplier(
+  private static void registerCallers(
+      BeanDefinitionRegistry registry, ConfigurableListableBeanFactory beans, Machine machine) {
+    Supplier<Object> futures =
         () -> beans.getBean(machine.bean(), TypedStateMachine.class).caller((RaftNode)
-            beans.getBean("raftNode")));
+            beans.getBean("raftNode"));
+    Supplier<Object> blocking = () -> ((Caller<?>) futures.get()).blocking();
+    registry.registerBeanDefinition("raftCaller", caller(Caller.class, machine, futures));
+    registry.registerBeanDefinition(
+        "raftBlockingCaller", caller(BlockingCaller.class, machine, blocking));
+  }
+
+  private static RootBeanDefinition caller(Class<?> type, Machine machine, Supplier<?> supplier) {
+    RootBeanDefinition caller = new RootBeanDefinition(type);
+    caller.setTargetType(
+        ResolvableType.forClassWithGenerics(type, machine.commands().getGeneric(0)));
+    caller.setInstanceSupplier(supplier);
     caller.setDependsOn("raftNode");
     caller.setAttribute(BeanRegistrationAotProcessor.IGNORE_REGISTRATION_ATTRIBUTE, true);
     return caller;

@@ -9,10 +9,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quorate.Codec;
 import io.quorate.CommandFailedException;
 import io.quorate.Entry;
+import io.quorate.OutcomeUnknownException;
 import io.quorate.OverloadedException;
+import io.quorate.RaftException;
 import io.quorate.RaftNode;
 import io.quorate.StateMachine;
-import io.quorate.json.Caller;
+import io.quorate.json.BlockingCaller;
 import io.quorate.json.CommandContext;
 import io.quorate.json.RefusedException;
 import io.quorate.json.TypedCommand;
@@ -115,10 +117,10 @@ class ProblemTest {
   }
 
   @RestController
-  record Shop(Caller<Shelf> shelf) {
+  record Shop(BlockingCaller<Shelf> shelf) {
     @GetMapping("/sell")
     long sell(@RequestParam String reason) {
-      return shelf.call(new Sell(reason)).join();
+      return shelf.call(new Sell(reason));
     }
   }
 
@@ -161,6 +163,8 @@ class ProblemTest {
     assertThat(get(app, "/once?key=a&command=large").body()).isEqualTo("70000");
     assertThat(detail(get(app, "/once?key=a&command=large"), 410, "applied"))
         .contains("was applied", "Do not repeat");
+    assertThat(Problem.of(RaftException.forCaller(OutcomeUnknownException.ofRepeat())))
+        .contains(Problem.APPLIED);
     detail(get(app, "/once?key=a&command=other"), 422, "key-reused");
     assertThat(get(app, "/once?key=%22a%22&command=other").body()).isEqualTo("5");
 

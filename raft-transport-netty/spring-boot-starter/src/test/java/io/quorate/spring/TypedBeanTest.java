@@ -2,8 +2,10 @@
 package io.quorate.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.core.ResolvableType.forClassWithGenerics;
 
 import io.quorate.RaftNode;
+import io.quorate.json.BlockingCaller;
 import io.quorate.json.Caller;
 import io.quorate.json.CommandContext;
 import io.quorate.json.TypedCommand;
@@ -51,15 +53,22 @@ class TypedBeanTest {
     }
   }
 
-  record User(Caller<Visits> visits, RaftNode<TypedCommand<Visits, ?>, Bytes> node) {}
+  record User(
+      Caller<Visits> visits,
+      BlockingCaller<Visits> blocking,
+      RaftNode<TypedCommand<Visits, ?>, Bytes> node) {}
 
   @Test
-  void aTypedStateMachineGivesACallerAndANode() {
-    User user = applications
-        .start(List.of(Beans.class, User.class), "quorate.keys.keep=1h")
-        .getBean(User.class);
+  void aTypedStateMachineGivesBothCallersAndANode() {
+    var app = applications.start(List.of(Beans.class, User.class), "quorate.keys.keep=1h");
+    assertThat(app.getBeanNamesForType(forClassWithGenerics(BlockingCaller.class, Visits.class)))
+        .hasSize(1);
+    assertThat(app.getBeanNamesForType(forClassWithGenerics(BlockingCaller.class, String.class)))
+        .isEmpty();
+    User user = app.getBean(User.class);
     assertThat(user.visits().callOnce("key", new Visit()).join()).isOne();
     assertThat(user.visits().callOnce("key", new Visit()).join()).isOne();
+    assertThat(user.blocking().callOnce("key", new Visit())).isOne();
     assertThat(user.visits().query(new Count()).join()).isOne();
     assertThat(user.node().changes(1).join().entries()).hasSize(1);
   }

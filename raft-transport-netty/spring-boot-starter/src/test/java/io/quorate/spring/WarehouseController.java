@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.spring;
 
-import io.quorate.json.Caller;
+import io.quorate.json.BlockingCaller;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -11,14 +11,14 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** The controller of docs/use/spring-boot.md. */
 @RestController
-record WarehouseController(Caller<Warehouse> warehouse) {
+record WarehouseController(BlockingCaller<Warehouse> warehouse) {
   @PostMapping("/changes")
   long change(@RequestHeader("Idempotency-Key") String key, @RequestBody Warehouse.Change change) {
-    return warehouse.callOnce(key, change).join();
+    return warehouse.callOnce(key, change);
   }
 
   @GetMapping("/units/{item}")
   long units(@PathVariable("item") String item) {
-    return warehouse.query(new Warehouse.Units(item)).join();
+    return warehouse.query(new Warehouse.Units(item));
   }
 }
