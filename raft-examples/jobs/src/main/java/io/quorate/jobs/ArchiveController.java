@@ -43,7 +43,7 @@ class ArchiveController {
   int archive() throws IOException {
     long fence = lock.lockAndGetFence();
     try {
-      List<Job> ended = jobs.query(new ListEnded(BATCH)).join();
+      List<Job> ended = jobs.blocking().query(new ListEnded(BATCH));
       Files.write(
           Files.createDirectories(directory).resolve(fence + "-" + UUID.randomUUID() + ".json"),
           JsonMapper.shared().writeValueAsBytes(ended),

@@ -6,7 +6,7 @@ import io.quorate.json.TypedStateMachine;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** The replicated service. The starter runs its state machine, and defines a {@code Caller}. */
+/** The replicated service. The starter runs its state machine, and defines its callers. */
 @Configuration
 class Jobs {
   static final TypedService<JobTable> SERVICE = TypedService.of(

@@ -9,6 +9,7 @@ import io.quorate.jobs.Command.Submit;
 import io.quorate.jobs.Question.Find;
 import io.quorate.jobs.Question.FindEnded;
 import io.quorate.jobs.Question.ListAfter;
+import io.quorate.json.BlockingCaller;
 import io.quorate.json.Caller;
 import java.time.Duration;
 import java.util.List;
@@ -28,10 +29,12 @@ class JobsController {
   private static final int PAGE = 1000;
   private static final Duration WAIT = Duration.ofSeconds(20);
 
-  private final Caller<JobTable> jobs;
+  private final BlockingCaller<JobTable> jobs;
+  private final Caller<JobTable> futures;
 
-  JobsController(Caller<JobTable> jobs) {
+  JobsController(BlockingCaller<JobTable> jobs, Caller<JobTable> futures) {
     this.jobs = jobs;
+    this.futures = futures;
   }
 
   /** A retry with the same key gets the same job, also from another server. */
@@ -65,18 +68,18 @@ class JobsController {
 
   @GetMapping("/jobs")
   List<Job> list(@RequestParam(defaultValue = "0") long after) {
-    return jobs.query(new ListAfter(after, PAGE)).join();
+    return jobs.query(new ListAfter(after, PAGE));
   }
 
   @GetMapping("/jobs/{id}")
   ResponseEntity<Job> get(@PathVariable long id) {
-    return ResponseEntity.of(jobs.query(new Find(id)).join());
+    return ResponseEntity.of(jobs.query(new Find(id)));
   }
 
   /** Answers as soon as the job has ended, or with 404 after 20 seconds. No thread waits. */
   @GetMapping("/jobs/{id}/end")
   CompletableFuture<ResponseEntity<Job>> awaitEnd(@PathVariable long id) {
-    return jobs.watchUntilPresent(new FindEnded(id), WAIT).thenApply(ResponseEntity::of);
+    return futures.watchUntilPresent(new FindEnded(id), WAIT).thenApply(ResponseEntity::of);
   }
 
   private ResponseEntity<Job> changeOnce(String header, Command command) {
@@ -86,10 +89,10 @@ class JobsController {
     if (key.isEmpty() || key.length() > 1024) {
       return ResponseEntity.badRequest().build();
     }
-    return ResponseEntity.of(jobs.callOnce(key, command).join());
+    return ResponseEntity.of(jobs.callOnce(key, command));
   }
 
   private ResponseEntity<Job> change(Command command) {
-    return ResponseEntity.of(jobs.call(command).join());
+    return ResponseEntity.of(jobs.call(command));
   }
 }

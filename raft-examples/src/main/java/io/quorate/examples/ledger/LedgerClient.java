@@ -7,12 +7,10 @@ import io.quorate.examples.ledger.Ledger.Balance;
 import io.quorate.examples.ledger.Ledger.Hold;
 import io.quorate.examples.ledger.Ledger.Open;
 import io.quorate.examples.ledger.Ledger.Transfer;
-import io.quorate.json.Caller;
+import io.quorate.json.BlockingCaller;
 import io.quorate.json.RefusedException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -69,22 +67,19 @@ final class LedgerClient {
   }
 
   /** Returns the exit code. */
-  private int print(Function<Caller<Ledger>, CompletableFuture<?>> request) {
+  private int print(Function<BlockingCaller<Ledger>, Object> request) {
     try (var client = Ledger.SERVICE.clientBuilder("ledger").servers(servers).build()) {
-      System.out.println(request.apply(Ledger.SERVICE.caller(client)).join());
+      System.out.println(request.apply(Ledger.SERVICE.caller(client).blocking()));
       return 0;
     } catch (IllegalArgumentException e) {
       System.err.println(e.getMessage());
       return 2;
-    } catch (CompletionException e) {
-      if (e.getCause() instanceof RefusedException refusal) {
-        System.err.println("refused: " + refusal.reason());
-        return 2;
-      } else if (e.getCause() instanceof RaftException failure) {
-        System.err.println(failure.getMessage());
-        return 1;
-      }
-      throw e;
+    } catch (RefusedException e) {
+      System.err.println("refused: " + e.reason());
+      return 2;
+    } catch (RaftException e) {
+      System.err.println(e.getMessage());
+      return 1;
     }
   }
 }

@@ -39,7 +39,7 @@ class DirectoryTest {
       Caller<Directory> directory = TypedTests.caller(cluster);
       var mirror = new HostMirror();
       var following = mirror.follow(directory);
-      directory.call(new Heartbeat("alpha")).join();
+      directory.blocking().call(new Heartbeat("alpha"));
       cluster.runUntil(() -> mirror.hosts.contains("alpha"));
       cluster.runUntil(() -> mirror.hosts.isEmpty());
       following.cancel(false);

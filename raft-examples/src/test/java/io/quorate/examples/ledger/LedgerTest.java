@@ -11,7 +11,7 @@ import io.quorate.examples.ledger.Ledger.Hold;
 import io.quorate.examples.ledger.Ledger.Moved;
 import io.quorate.examples.ledger.Ledger.Open;
 import io.quorate.examples.ledger.Ledger.Transfer;
-import io.quorate.json.Caller;
+import io.quorate.json.BlockingCaller;
 import io.quorate.json.TypedCommand;
 import io.quorate.json.TypedStateMachine;
 import io.quorate.json.TypedTests;
@@ -36,17 +36,16 @@ class LedgerTest {
   @Test
   void aHoldExpires() {
     try (var cluster = TypedTests.start(3, 42, Ledger.SERVICE)) {
-      Caller<Ledger> bank = TypedTests.caller(cluster);
-      bank.call(new Open("ann", 100)).join();
-      bank.call(new Open("bob", 0)).join();
-      bank.call(new Hold("ann", 80, Duration.ofDays(30))).join();
-      assertThatThrownBy(() -> cluster.await(bank.call(new Transfer("ann", "bob", 70))))
-          .hasMessage("not enough money");
+      BlockingCaller<Ledger> bank = TypedTests.caller(cluster).blocking();
+      bank.call(new Open("ann", 100));
+      bank.call(new Open("bob", 0));
+      bank.call(new Hold("ann", 80, Duration.ofDays(30)));
+      var transfer = new Transfer("ann", "bob", 70);
+      assertThatThrownBy(() -> bank.call(transfer)).hasMessage("not enough money");
 
       cluster.skip(Duration.ofDays(31));
-      assertThat(bank.callOnce("order-1", new Transfer("ann", "bob", 70)).join())
-          .isEqualTo(new Moved(30, 70));
-      assertThat(bank.query(new Balance("bob")).join()).isEqualTo(70);
+      assertThat(bank.callOnce("order-1", transfer)).isEqualTo(new Moved(30, 70));
+      assertThat(bank.query(new Balance("bob"))).isEqualTo(70);
       assertThat(cluster.checkStateMachine()).isEmpty();
     }
   }

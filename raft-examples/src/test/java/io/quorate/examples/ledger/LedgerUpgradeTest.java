@@ -11,7 +11,7 @@ import io.quorate.examples.ledger.Ledger.Moved;
 import io.quorate.examples.ledger.Ledger.Open;
 import io.quorate.examples.ledger.Ledger.Transfer;
 import io.quorate.fixtures.Await;
-import io.quorate.json.Caller;
+import io.quorate.json.BlockingCaller;
 import io.quorate.json.RefusedException;
 import io.quorate.json.TypedCommand;
 import io.quorate.json.TypedService;
@@ -141,13 +141,12 @@ class LedgerUpgradeTest {
 
   private static void callAsInTheGuide(String[] addresses) {
     try (var client = Ledger.SERVICE.clientBuilder("ledger").servers(addresses).build()) {
-      Caller<Ledger> bank = Ledger.SERVICE.caller(client);
-      bank.call(new Open("ann", 100)).join();
-      bank.call(new Open("bob", 0)).join();
-      var paid = bank.watchUntilPresent(new AtLeast("bob", 50), Duration.ofMinutes(1));
-      Moved moved = bank.callOnce("order-1", new Transfer("ann", "bob", 70)).join();
-      long left = bank.query(new Balance("ann")).join(); // 30
-      Optional<Long> reached = paid.join(); // 70
+      BlockingCaller<Ledger> bank = Ledger.SERVICE.caller(client).blocking();
+      bank.call(new Open("ann", 100));
+      bank.call(new Open("bob", 0));
+      Moved moved = bank.callOnce("order-1", new Transfer("ann", "bob", 70));
+      long left = bank.query(new Balance("ann")); // 30
+      var reached = bank.watchUntilPresent(new AtLeast("bob", 50), Duration.ofMinutes(1)); // 70
       assertThat(List.of(moved, left, reached))
           .isEqualTo(List.of(new Moved(30, 70), 30L, Optional.of(70L)));
     }

@@ -46,7 +46,7 @@ class GuideCommandsTest {
           "SeatUpgradeTest builds and rehearses the releases",
       "examples demo", "it needs answers within a second; ClusterTest kills and adds servers too",
       "java .*\\.LeaseSimulation", "it takes long, and LeaseSimulationMainTest runs it",
-      "java .* Stock n1", "it needs a project of its own; ReadmeProgramTest runs it",
+      "java .* Shop.java n1", "it needs three terminals; ReadmeProgramTest runs it",
       "java .* com\\.example\\..*", "it needs a project of its own; ProjectsTest runs it");
 
   /** A command for running servers. Its user waits until they have started and have a leader. */

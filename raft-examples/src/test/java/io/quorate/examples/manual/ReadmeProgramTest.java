@@ -7,21 +7,19 @@ import io.quorate.examples.CodeBlocks;
 import io.quorate.fixtures.Await;
 import io.quorate.fixtures.ChildProcess;
 import io.quorate.transport.netty.loopback.LoopbackPorts;
-import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
-import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Compiles the program in the README, and runs it with free ports in place of its own. */
+/** Runs the source file in the README, with free ports in place of its own. */
 class ReadmeProgramTest {
   private static final String CLASS_PATH = System.getProperty("java.class.path");
   private static final Pattern ADDRESS = Pattern.compile("127\\.0\\.0\\.1:\\d+");
@@ -33,7 +31,7 @@ class ReadmeProgramTest {
   @Tag("slow")
   @DisplayName("three servers of the README's program share their state, and end with their input")
   void program() throws IOException, InterruptedException {
-    compile();
+    save();
     try (ChildProcess n1 = start("n1");
         ChildProcess n2 = start("n2");
         ChildProcess n3 = start("n3")) {
@@ -44,24 +42,27 @@ class ReadmeProgramTest {
       n1.closeInput();
       assertThat(n1.awaitExit(Await.LIMIT)).isZero();
     }
+    assertThat(directory.resolve("n1.log"))
+        .content()
+        .as("the log has no warning of the JVM")
+        .isNotEmpty()
+        .doesNotContain("WARNING:");
   }
 
-  private void compile() throws IOException {
+  private void save() throws IOException {
     List<String> blocks = CodeBlocks.shownBy("README.md");
     assertThat(blocks).hasSize(1);
     String code = ADDRESS.matcher(blocks.get(0)).replaceAll(any -> LoopbackPorts.reserveAddress());
-    String source = Files.writeString(directory.resolve("Stock.java"), code).toString();
-    String[] arguments = {"-proc:none", "-cp", CLASS_PATH, source};
-    assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments))
-        .isZero();
+    Files.writeString(directory.resolve("Shop.java"), code);
   }
 
   private ChildProcess start(String id) throws IOException {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    String classPath = directory + File.pathSeparator + CLASS_PATH;
     ProcessBuilder command = new ProcessBuilder(
-        java, "-Xmx256m", "-XX:TieredStopAtLevel=1", "-cp", classPath, "Stock", id);
-    return ChildProcess.piped(command.directory(directory.toFile()), Redirect.INHERIT);
+        java, "-Xmx256m", "-XX:TieredStopAtLevel=1", "-cp", CLASS_PATH, "Shop.java", id);
+    return ChildProcess.piped(
+        command.directory(directory.toFile()),
+        Redirect.to(directory.resolve(id + ".log").toFile()));
   }
 
   private static @Nullable String pressEnter(ChildProcess server) throws IOException {

@@ -18,13 +18,13 @@ class StockTest {
       Caller<Stock> cutOff = TypedTests.caller(cluster); // on the present leader
       cluster.isolate(cluster.leader());
       var lost = cutOff.call(new Add(5));
-      assertThat(TypedTests.caller(cluster).call(new Add(2)).join()).isEqualTo(2);
+      assertThat(TypedTests.caller(cluster).blocking().call(new Add(2))).isEqualTo(2);
       assertThatThrownBy(() -> cluster.await(lost)).isInstanceOf(RaftException.class);
 
       cluster.heal();
       cluster.servers().forEach(cluster::crash);
       cluster.servers().forEach(cluster::restart);
-      assertThat(TypedTests.caller(cluster).query(new Units()).join()).isEqualTo(2);
+      assertThat(TypedTests.caller(cluster).blocking().query(new Units())).isEqualTo(2);
       assertThat(cluster.checkStateMachine()).isEmpty();
     }
   }
