@@ -52,7 +52,7 @@ class StarterPageTest {
     assertThat(shop.change("b", new Change("tea", -2))).isOne();
     assertThat(shop.change("b", new Change("tea", -2))).isOne();
     assertThatThrownBy(() -> shop.change("c", new Change("tea", -2)))
-        .hasCauseInstanceOf(RefusedException.class);
+        .isInstanceOf(RefusedException.class);
     assertThatThrownBy(() -> shop.change("d", new Change(null, 1)))
         .hasMessageContaining("the item is missing");
     assertThat(shop.units("tea")).isOne();
