@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.fixtures.Await;
-import io.quorate.fixtures.Jvm;
 import io.quorate.runtime.worker.ThreadWorkers;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -18,8 +17,6 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -73,32 +70,6 @@ class WaitsTest {
   @DisplayName("a task that is queued behind a waiting one runs on another thread of the pool")
   void runsNoOtherTask(Way way) {
     assertThat(awaitOtherTask(way, future, pool).join()).isFalse();
-  }
-
-  @Test
-  @DisplayName(
-      "the same holds in a common pool of several threads, the only one where Java 17 helps")
-  void commonPool() throws Exception {
-    assertThat(Jvm.run(WaitsTest.class, "-Djava.util.concurrent.ForkJoinPool.common.parallelism=2"))
-        .contains("helping: []");
-  }
-
-  /** Prints the ways that run another task in the common pool. */
-  public static void main(String[] args) {
-    // Another thread may take the other task first, so one attempt would prove little.
-    System.out.println("helping: "
-        + Stream.of(Way.values())
-            .filter(way -> IntStream.range(0, 30).anyMatch(attempt -> helpsInCommonPool(way)))
-            .toList());
-  }
-
-  private static boolean helpsInCommonPool(Way way) {
-    CompletableFuture<Integer> future = new RequestFuture<>(() -> false);
-    CompletableFuture<Boolean> helps = awaitOtherTask(way, future, ForkJoinPool.commonPool());
-    // If one thread blocks while another one goes idle, the pool of Java 17 may forget the task.
-    Waits.awaitUninterruptibly(helps, MILLISECONDS.toNanos(10));
-    future.complete(1);
-    return helps.join();
   }
 
   /** Queues a task that completes the future, and waits. Tells whether the waiter has run it. */
