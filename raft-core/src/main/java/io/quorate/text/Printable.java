@@ -40,6 +40,11 @@ public final class Printable {
     return UNPRINTABLE_IN_LINES.matcher(text).replaceAll("?");
   }
 
+  /** Returns the name of a thread, or its id if it has no name, as is usual for virtual threads. */
+  public static String nameOf(Thread thread) {
+    return thread.getName().isEmpty() ? "#" + thread.threadId() : line(thread.getName());
+  }
+
   /** Returns a printable JSON string, from which a parser gets exactly this text. */
   public static String json(String text) {
     StringBuilder json = new StringBuilder("\"");

@@ -26,4 +26,12 @@ class PrintableTest {
     assertThat(Printable.json("ü\"\\\n\177\u009b\u202e\ud800"))
         .isEqualTo("\"ü\\\"\\\\\\u000a\\u007f\\u009b\\u202e\\ud800\"");
   }
+
+  @Test
+  void aThreadWithoutANameIsNamedByItsId() {
+    Thread thread = Thread.ofVirtual().unstarted(() -> {});
+    assertThat(Printable.nameOf(thread)).isEqualTo("#" + thread.threadId());
+    thread.setName("orders\n1");
+    assertThat(Printable.nameOf(thread)).isEqualTo("orders?1");
+  }
 }

@@ -3,6 +3,7 @@ package io.quorate.sqlite;
 
 import io.quorate.runtime.worker.RunningQuery;
 import io.quorate.sqlite.GuardedConnection.Call;
+import io.quorate.text.Printable;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.util.concurrent.TimeUnit;
@@ -17,7 +18,7 @@ final class RunningRead implements GuardedConnection.Interceptor {
 
   private static final int LOGGED_CHARACTERS = 200;
 
-  private final String thread = Thread.currentThread().getName();
+  private final Thread thread = Thread.currentThread();
   private final long start = System.nanoTime();
   private final BooleanSupplier holdsUpNode = RunningQuery.isInTheWay();
   private final BooleanSupplier holdsUpPool;
@@ -66,7 +67,7 @@ final class RunningRead implements GuardedConnection.Interceptor {
   @Override
   public String toString() {
     String sql = lastSql;
-    return "a read that the thread " + thread + " began "
+    return "a read that the thread " + Printable.nameOf(thread) + " began "
         + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start) + " ms ago, with the query \""
         + (sql.length() > LOGGED_CHARACTERS ? sql.substring(0, LOGGED_CHARACTERS) + "..." : sql)
         + '"';

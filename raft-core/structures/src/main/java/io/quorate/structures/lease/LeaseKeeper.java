@@ -292,7 +292,7 @@ public final class LeaseKeeper {
     }
     for (Lease lease : all) {
       if (keepOrLose(lease) && lease.thread != null && !lease.thread.isAlive()) {
-        lose(lease, "the thread " + lease.thread.getName() + " has ended without unlock()");
+        lose(lease, "the thread " + Printable.nameOf(lease.thread) + " has ended without unlock()");
       }
     }
     for (List<Lease> batch : Bounds.batches(takeRenewals())) {
