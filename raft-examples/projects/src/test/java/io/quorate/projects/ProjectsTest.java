@@ -31,6 +31,7 @@ class ProjectsTest {
   private static final String GRPC = "1.85.1";
   private static final String NETTY_4_1 = "4.1.141.Final";
   private static final String USES_NIO = "uses NIO instead of Netty's epoll";
+  private static final String JVM_WARNING = "WARNING:";
   private static final boolean HAS_EPOLL = System.getProperty("os.name").equals("Linux");
 
   private static InstalledBuild build;
@@ -58,16 +59,17 @@ class ProjectsTest {
     assertThat(project.jars())
         .anyMatch(jar -> jar.startsWith("netty-codec-base-4.2."))
         .anyMatch(jar -> jar.startsWith("protobuf-java-4."));
-    assertThat(Failover.run(project, onClassPath("CounterServer"))).doesNotContain(USES_NIO);
+    assertThat(Failover.run(project, onClassPath("CounterServer"))).doesNotContain(JVM_WARNING);
   }
 
   @Test
   void springBoot() throws Exception {
     String version = System.getProperty("spring-boot.version");
     project.useSpringBoot(version).build();
-    assertThat(Failover.run(project, List.of("-jar", "target/counter-1.jar")))
+    assertThat(Failover.run(
+            project, List.of("--enable-native-access=ALL-UNNAMED", "-jar", "target/counter-1.jar")))
         .contains("(v" + version + ")", "Started SpringMain")
-        .doesNotContain(USES_NIO);
+        .doesNotContain(USES_NIO, JVM_WARNING);
   }
 
   @ParameterizedTest
@@ -105,7 +107,7 @@ class ProjectsTest {
     String processor = System.getProperty("os.arch").equals("aarch64") ? "aarch_64" : "x86_64";
     String output = Failover.run(
         project, onModulePath("--add-modules", "io.netty.transport.epoll.linux." + processor));
-    assertThat(output).doesNotContain(USES_NIO);
+    assertThat(output).doesNotContain(USES_NIO, JVM_WARNING);
 
     try (Server withoutOption = new Server(project, onModulePath(), "n1")) {
       assertThat(withoutOption.finish()).as("%s", withoutOption.output()).isZero();
@@ -116,6 +118,7 @@ class ProjectsTest {
   private static List<String> onModulePath(String... options) {
     List<String> arguments = new ArrayList<>(List.of(options));
     arguments.addAll(List.of(
+        "--enable-native-access=io.netty.common",
         "-p",
         "target/counter-1.jar" + File.pathSeparator + "target/dependency",
         "-m",

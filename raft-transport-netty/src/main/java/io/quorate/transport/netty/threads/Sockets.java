@@ -8,6 +8,7 @@ import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.util.NetUtil;
 import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.libraries.Libraries;
 import org.jspecify.annotations.Nullable;
@@ -19,14 +20,17 @@ public enum Sockets {
 
   private static final SafeLogger LOG = SafeLogger.of(Sockets.class);
 
-  /** Epoll if its jars fit the rest of Netty and its native library loads, and NIO otherwise. */
+  /** Epoll if Netty has native access, its jars fit and its library loads, and NIO otherwise. */
   public static final Sockets BEST = choose();
 
   private static Sockets choose() {
     if (!System.getProperty("os.name").equals("Linux")) {
       return NIO;
     }
-    String obstacle = Libraries.PRESENT.whyEpollDoesNotFit();
+    String obstacle = whyEpollIsNotAllowed();
+    if (obstacle == null) {
+      obstacle = Libraries.PRESENT.whyEpollDoesNotFit();
+    }
     if (obstacle == null) {
       obstacle = whyEpollDoesNotLoad();
     }
@@ -35,6 +39,15 @@ public enum Sockets {
     }
     LOG.info("the network uses NIO instead of Netty's epoll, because {}", obstacle);
     return NIO;
+  }
+
+  /** The JVM warns about a native library unless the module that loads it has native access. */
+  private static @Nullable String whyEpollIsNotAllowed() {
+    Module loader = NetUtil.class.getModule();
+    return loader.isNativeAccessEnabled()
+        ? null
+        : "the JVM runs without --enable-native-access="
+            + (loader.isNamed() ? loader.getName() : "ALL-UNNAMED");
   }
 
   private static @Nullable String whyEpollDoesNotLoad() {

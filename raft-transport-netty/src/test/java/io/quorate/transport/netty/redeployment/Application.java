@@ -66,8 +66,8 @@ public final class Application implements RaftListener {
   }
 
   /** Runs the application with the directory of the certificates and two addresses. */
-  public static void run(List<String> arguments) throws Exception {
-    new Application(arguments).run();
+  public static void main(String[] arguments) throws Exception {
+    new Application(List.of(arguments)).run();
   }
 
   private void run() throws Exception {

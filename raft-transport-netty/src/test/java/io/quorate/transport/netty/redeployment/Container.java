@@ -2,11 +2,8 @@
 package io.quorate.transport.netty.redeployment;
 
 import java.io.File;
-import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandles;
 import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
-import java.lang.runtime.ObjectMethods;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
@@ -48,14 +45,15 @@ public final class Container {
     for (int deployment = 1; deployment <= 2; deployment++) {
       Reference<ClassLoader> loader = deploy(
           new URLClassLoader(own.toArray(URL[]::new), parent),
-          List.of(arguments[1], arguments[4], arguments[5]));
+          arguments[1],
+          arguments[4],
+          arguments[5]);
       awaitNone(
           "threads",
           () -> threads().stream()
               .filter(thread -> !before.contains(thread))
               .map(Thread::getName)
               .toList());
-      displaceFromCachesOfTheJdk();
       awaitNone("the class loader of deployment " + deployment, () -> {
         System.gc();
         return loader.refersTo(null) ? List.of() : List.of("it is still reachable");
@@ -64,7 +62,7 @@ public final class Container {
     parent.close();
   }
 
-  private static Reference<ClassLoader> deploy(URLClassLoader loader, List<String> arguments)
+  private static Reference<ClassLoader> deploy(URLClassLoader loader, String... arguments)
       throws Exception {
     Thread thread = Thread.currentThread();
     ClassLoader former = thread.getContextClassLoader();
@@ -72,27 +70,13 @@ public final class Container {
     try (loader) {
       loader
           .loadClass(Container.class.getPackageName() + ".Application")
-          .getMethod("run", List.class)
-          .invoke(null, arguments);
+          .getMethod("main", String[].class)
+          .invoke(null, (Object) arguments);
     } finally {
       thread.setContextClassLoader(former);
     }
     return new WeakReference<>(loader);
   }
-
-  /**
-   * JDK 17 remembers the last record class whose {@code equals}, {@code hashCode} or
-   * {@code toString} it has linked, whoever owns it. Any later record takes its place.
-   */
-  private static void displaceFromCachesOfTheJdk() throws Throwable {
-    MethodHandles.Lookup lookup = MethodHandles.lookup();
-    MethodHandle getter = lookup.findGetter(Other.class, "layout", Layout.class);
-    for (String method : List.of("equals", "hashCode", "toString")) {
-      ObjectMethods.bootstrap(lookup, method, MethodHandle.class, Other.class, "layout", getter);
-    }
-  }
-
-  private record Other(Layout layout) {}
 
   /** Returns the threads, apart from those that the JVM starts for itself. */
   private static List<Thread> threads() {
