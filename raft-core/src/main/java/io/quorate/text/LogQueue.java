@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.text;
 
-import java.security.PrivilegedAction;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -216,12 +215,8 @@ public final class LogQueue {
   }
 
   /** Inherits nothing from its creator, whose application may be undeployed before the others. */
-  @SuppressWarnings("removal") // Only the JDKs that have access control contexts get the call.
   private static Thread newThread(Runnable work) {
-    PrivilegedAction<Thread> create = () -> new Thread(null, work, "quorate-logging", 0, false);
-    Thread thread = Runtime.version().feature() < 24
-        ? java.security.AccessController.doPrivileged(create)
-        : create.run();
+    Thread thread = new Thread(null, work, "quorate-logging", 0, false);
     thread.setDaemon(true);
     thread.setContextClassLoader(null);
     return thread;

@@ -51,10 +51,7 @@ class ForeignCodeTest {
       try (Site site = new Site(place)) {
         IntStream.range(0, TASKS).parallel().forEach(any -> count(site.subject));
         assertThat(site.subject.counter("sum").getAndSet(0)).isEqualTo(TASKS);
-        if (Runtime.version().feature() >= 21) {
-          countInTasks(site.subject, (Executor)
-              Executors.class.getMethod("newVirtualThreadPerTaskExecutor").invoke(null));
-        }
+        countInTasks(site.subject, Thread::startVirtualThread);
       }
     }
   }

@@ -91,10 +91,6 @@ import org.jspecify.annotations.Nullable;
  * Netty's own flight recorder events would keep the loader of a Netty that is not on the JVM's own
  * class path alive. So Quorate switches them off if it is the first to use that Netty.
  * {@code -Dio.netty.jfr.enabled=true} keeps them.
- *
- * <p>JDK 17 remembers the record class that it has linked last. So the loader of an application can
- * stay until other code, such as the next deployment, uses a new record class. These loaders do not
- * accumulate.
  */
 public final class NettyTransport implements Transport {
   /** Space in a frame for everything except the commands of the entries. */

@@ -145,7 +145,7 @@ class TlsTest {
     b.close();
     b = start(files);
     attempt.call();
-    // Newer JDKs put the name of the TLS alert before the reason.
+    // The JDK puts the name of the TLS alert before the reason.
     assertThat(recorder.nextEvent()).startsWith("refused 127.0.0.1 UNTRUSTED: ").contains(reason);
   }
 

@@ -81,12 +81,9 @@ public final class ServerProcess {
     Jvm jvm = Jvm.quick(
         "-ea",
         "-Xmx256m",
+        "--enable-native-access=ALL-UNNAMED",
         "-Dorg.slf4j.simpleLogger.defaultLogLevel=info",
         "-Dorg.slf4j.simpleLogger.log.io.quorate.runtime.EventLog=info");
-    if (Runtime.version().feature() >= 24) {
-      // Without this option JDK 24 prints a warning. JDK 17 does not know the option.
-      jvm.options("--enable-native-access=ALL-UNNAMED");
-    }
     process = jvm.running(program.main, arguments.toArray())
         .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()))
         .start();

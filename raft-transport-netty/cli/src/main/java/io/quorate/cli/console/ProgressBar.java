@@ -24,17 +24,9 @@ public final class ProgressBar implements AutoCloseable {
   }
 
   /** Returns whether a person reads the output. */
-  @SuppressWarnings("SystemConsoleNull") // It is null without a terminal, except in JDK 22 to 24.
   static boolean isTerminal() {
     Console console = System.console();
-    if (console == null || "dumb".equals(System.getenv("TERM"))) {
-      return false;
-    }
-    try {
-      return (Boolean) Console.class.getMethod("isTerminal").invoke(console);
-    } catch (ReflectiveOperationException e) {
-      return true; // The method exists since JDK 22.
-    }
+    return console != null && console.isTerminal() && !"dumb".equals(System.getenv("TERM"));
   }
 
   /** Counts one more step as done. */

@@ -20,7 +20,6 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -101,13 +100,10 @@ public final class LockRunCommand extends ClusterCommand {
     return super.call();
   }
 
-  /** Java decodes an argument by the locale, and Java 17 encodes it by {@code file.encoding}. */
+  /** Java decodes an argument by the locale, and encodes it so for the program. */
   private static boolean isDamaged(String argument) {
     Charset locale = Charset.forName(System.getProperty("sun.jnu.encoding", "UTF-8"));
-    Charset passed = Runtime.version().feature() == 17 ? Charset.defaultCharset() : locale;
-    return argument.indexOf(0xFFFD) >= 0
-        || !locale.newEncoder().canEncode(argument)
-        || !Arrays.equals(argument.getBytes(locale), argument.getBytes(passed));
+    return argument.indexOf(0xFFFD) >= 0 || !locale.newEncoder().canEncode(argument);
   }
 
   @Override

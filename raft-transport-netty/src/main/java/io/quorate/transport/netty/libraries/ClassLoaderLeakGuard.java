@@ -5,7 +5,6 @@ import io.netty.util.NetUtil;
 import io.quorate.RaftException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.security.PrivilegedAction;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
@@ -13,14 +12,11 @@ import java.util.concurrent.FutureTask;
  * Keeps Netty from holding on to an application that was undeployed.
  *
  * <p>Netty leaves thread-local values in the threads that call it. Its static fields keep the stack
- * and the access control context of its first caller. On a thread of an application server, each of
- * them would keep the application's class loader alive. So a short-lived thread makes these calls.
+ * of its first caller. On a thread of an application server, each of them would keep the
+ * application's class loader alive. So a short-lived thread makes these calls.
  */
 public final class ClassLoaderLeakGuard {
   private static final String FLIGHT_EVENTS = "io.netty.jfr.enabled";
-
-  /** The first JDK without access control contexts. */
-  private static final int JDK_WITHOUT_CONTEXTS = 24;
 
   private static volatile boolean isNettyInitialized;
 
@@ -38,7 +34,7 @@ public final class ClassLoaderLeakGuard {
       initializeNetty();
       return start.run();
     });
-    Thread thread = new Thread(() -> runWithoutContextOfCaller(task), "quorate-start");
+    Thread thread = new Thread(task, "quorate-start");
     thread.setDaemon(true);
     thread.start();
     boolean interrupted = false;
@@ -77,18 +73,6 @@ public final class ClassLoaderLeakGuard {
           : run(() -> NetUtil.isValidIpV6Address(text));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
-    }
-  }
-
-  @SuppressWarnings("removal") // Only the JDKs that have the contexts get the call.
-  private static void runWithoutContextOfCaller(Runnable task) {
-    if (Runtime.version().feature() >= JDK_WITHOUT_CONTEXTS) {
-      task.run();
-    } else {
-      java.security.AccessController.doPrivileged((PrivilegedAction<Boolean>) () -> {
-        task.run();
-        return true;
-      });
     }
   }
 

@@ -50,8 +50,8 @@ final class KeyDecryption {
   }
 
   /**
-   * Decrypts PKCS#8. The scheme PBES2 of RFC 8018 is decoded here, because Java 17 supports it
-   * neither with 3DES, which {@code openssl req} chooses, nor with passwords beyond ASCII.
+   * Decrypts PKCS#8. The scheme PBES2 of RFC 8018 is decoded here, because the JDK supports it
+   * neither with 3DES, which {@code openssl req} chooses, nor with AES-192.
    */
   static byte[] pkcs8(byte[] encrypted, String password)
       throws GeneralSecurityException, IOException {

@@ -113,11 +113,7 @@ final class TlsFile {
       return false;
     }
     if (store == null) {
-      boolean isAscii = String.join("", passwords).chars().allMatch(c -> c < 0x80);
-      throw locked(
-          "the key store ",
-          (isAscii ? "" : " (Java 17 needs one in ASCII for PKCS#12)")
-              + ", or the store was altered");
+      throw locked("the key store ", ", or the store was altered");
     }
     found.add("Java sees no such entry in this key store, so import one with keytool");
     for (String alias : Collections.list(store.aliases())) {

@@ -129,8 +129,8 @@ class TlsFormsTest {
     assertThat(complete.toString()).doesNotContain("secret");
 
     X509Bundle renewed = server(100).buildIssuedBy(root);
-    store(type, "secret-two", renewed);
-    Files.writeString(password, "secret-two");
+    store(type, "secret-twö", renewed);
+    Files.writeString(password, "secret-twö");
     certificates.refresh();
     certificates.refresh();
     assertThat(certificates.current().monitored().get(0).certificate())

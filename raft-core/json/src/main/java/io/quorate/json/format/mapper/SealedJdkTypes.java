@@ -18,9 +18,8 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * The second form of the types that later JDKs have sealed. On such a JDK, preview 3 writes them
- * with the name of their class, as in {@code ["RegularEnumSet",["A"]]}. Both forms are read on each
- * JDK.
+ * The second form of the types that the JDK has sealed. Preview 3 has stored them with the name of
+ * their class, as in {@code ["RegularEnumSet",["A"]]}. Both forms are read.
  */
 public final class SealedJdkTypes extends BeanDeserializerModifier {
   private static final long serialVersionUID = 1;
