@@ -164,7 +164,9 @@ public final class RaftCore {
       quiescence.after(input);
       endDecidedRequests();
       // A server may have stopped because of a broken invariant, and must be able to end.
-      assert state.role instanceof Stopped || Invariants.hold(state, applying.isRestoring());
+      if (!(state.role instanceof Stopped)) {
+        Invariants.check(state, applying.isRestoring());
+      }
     } catch (ProtocolViolation e) {
       stop(new StopReason(e.what()));
     }

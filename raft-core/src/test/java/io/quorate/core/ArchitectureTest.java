@@ -237,6 +237,7 @@ class ArchitectureTest {
         "class X { long now = System.nanoTime(); }",
         "class X { long now = System.currentTimeMillis(); }",
         "class X { Thread thread; }",
+        "class X { void step() { assert term > 0; } }",
         "class X { java.time.Clock clock; }",
         "class X { Object o = java.util.Map.of(); }",
         "class X { Object o = Set.of(1, 2); }",

@@ -5,7 +5,6 @@ import static io.quorate.core.Server.A;
 import static io.quorate.core.Server.B;
 import static io.quorate.core.Server.storedLog;
 import static java.util.Objects.requireNonNull;
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.core.api.InitialState;
@@ -17,7 +16,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** The assertions of the core notice a state that no input can cause. */
+/** The checks of the core notice a state that no input can cause. */
 class InvariantsTest {
   /** Returns a server of term 1 with two durable entries, of which none is committed. */
   private static NodeState state() {
@@ -27,11 +26,11 @@ class InvariantsTest {
 
   private static void assertNoticed(String what, Consumer<NodeState> damage) {
     NodeState state = state();
-    assertThat(Invariants.hold(state, false)).isTrue();
+    Invariants.check(state, false);
     damage.accept(state);
-    assertThatThrownBy(() -> Invariants.hold(state, false))
+    assertThatThrownBy(() -> Invariants.check(state, false))
         .isInstanceOf(AssertionError.class)
-        .hasMessageStartingWith(what);
+        .hasMessageStartingWith("broken invariant: " + what);
   }
 
   private static void lead(NodeState state, long nextIndex) {

@@ -89,6 +89,7 @@ final class SourceRules {
       banned("(Identity|Weak)?HashMap|HashSet|Hashtable", "its order is not defined"),
       banned("(Set|Map)\\s*\\.\\s*(of|ofEntries|copyOf)", "its order differs between JVMs"),
       banned("toSet|toUnmodifiableSet|toMap|groupingBy|partitioningBy", "it creates a hash table"),
+      banned("assert", "a check must also run without -ea"),
       banned("parallelStream|parallel", "the core has one thread"));
 
   private static final Banned PROCESSES =

@@ -21,12 +21,11 @@ import org.jspecify.annotations.Nullable;
  * cluster, within bounds:
  *
  * <pre>{@code
- * java -ea -cp … io.quorate.testing.ModelCheckMain [PRESET] [--nodes N] [--terms N] …
+ * java -cp … io.quorate.testing.ModelCheckMain [PRESET] [--nodes N] [--terms N] …
  *     [--limit STATES] [--out FILE]
  * }</pre>
  *
- * <p>Without arguments, it lists the presets and all options. The option {@code -ea} turns on the
- * assertions of the core.
+ * <p>Without arguments, it lists the presets and all options.
  *
  * <p>Prints a line for each depth of the search. If it finds a violation, it prints a scenario that
  * leads to it, or writes the scenario to the file. {@link ScenarioMain} can play it.

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * Plays scenario files from the command line:
  *
  * <pre>{@code
- * java -ea -cp … io.quorate.testing.ScenarioMain [--late] FILE-OR-FOLDER...
+ * java -cp … io.quorate.testing.ScenarioMain [--late] FILE-OR-FOLDER...
  * }</pre>
  *
  * <p>In a folder, it plays all files that end in {@code .raft}. With {@code --late}, each disk
