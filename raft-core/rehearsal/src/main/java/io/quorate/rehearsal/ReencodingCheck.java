@@ -48,7 +48,8 @@ final class ReencodingCheck {
             Printable.of(changed.get(i).bytes().toUtf8()));
         results.add(releasePair
             .problem(RehearsalProblem.ENCODING, position, reason, evidence)
-            .and(ADVICE));
+            .and(ADVICE)
+            .and(releasePair.jdkAdvice()));
         isOver = true;
       }
     }

@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 
 /**
  * A build of your application: its class path, and the names of its state machine and its codec. It
- * needs no code for the rehearsal, and may contain an older Quorate. An object is immutable.
+ * needs no code for the rehearsal, and may contain any Quorate from preview 10 on. An object is
+ * immutable.
  *
  * <p>A name is {@code com.acme.Seats} for a constructor, or {@code com.acme.Seats#create} for a
  * static method or field. None of them need be public. {@code Codec#utf8}, {@code Codec#int64} and

@@ -117,6 +117,18 @@ final class ReleasePair {
         : "Keep the old behaviour until entry.version() has risen.";
   }
 
+  /** Returns the advice for a difference between two JDKs, or null if both have the same one. */
+  @Nullable
+  String jdkAdvice() {
+    String from = old.traits().jdk();
+    String to = next.traits().jdk();
+    return from.equals(to)
+        ? null
+        : "The change from JDK " + from + " to JDK " + to + " can be the cause: it can change the"
+            + " order of a hash table, the text of a number or a date, and a regular expression's"
+            + " match. To test that, rehearse the old release alone on both JDKs.";
+  }
+
   /** Returns whether one of the releases has ever run a timer. */
   boolean hasRunTimers() {
     return hasRunTimers;

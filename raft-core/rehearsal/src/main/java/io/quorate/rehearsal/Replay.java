@@ -103,7 +103,8 @@ final class Replay {
   /** Adds the difference, if there is one, and the earlier problems of restored snapshots. */
   void addProblems(@Nullable RehearsalProblem difference) throws IOException {
     if (difference != null) {
-      results.add(difference);
+      boolean failsInBoth = difference.kind().equals(RehearsalProblem.FAILURE);
+      results.add(failsInBoth ? difference : difference.and(releasePair.jdkAdvice()));
     }
     // What follows a difference of the releases is only its consequence.
     long limit = difference == null ? Long.MAX_VALUE : difference.index();

@@ -175,6 +175,8 @@ final class RestoredTwin {
     String fault = !canNarrow
         ? null
         : Bisection.find(releasePair, probedIndex, problem.index(), this::presentFault);
-    return fault == null ? problem : releasePair.problem(RehearsalProblem.SNAPSHOT, fault);
+    RehearsalProblem first =
+        fault == null ? problem : releasePair.problem(RehearsalProblem.SNAPSHOT, fault);
+    return slot == Slot.OWN ? first : first.and(releasePair.jdkAdvice());
   }
 }

@@ -28,6 +28,12 @@ class Ledger implements StateMachine<String, Object> {
   private static final List<String> FAULTS =
       List.of(System.getProperty("faults", "").split(","));
 
+  static {
+    if (has("jdk-17")) {
+      System.setProperty("java.specification.version", "17");
+    }
+  }
+
   final List<Entry<String>> applied = new ArrayList<>();
   private long sum;
   private long highest;

@@ -116,6 +116,29 @@ class RehearsalTest {
         problem(RehearsalProblem.DIGEST, release(), release("other-digest", "padded"));
 
     assertThat(problem.reason()).contains("compute digest() differently", "digestVersion");
+    assertThat(problem.reason()).doesNotContain("JDK");
+  }
+
+  @Test
+  void aDifferenceBetweenTwoJdksNamesThemAsAPossibleCause() throws IOException {
+    RehearsalReport report = Rehearsal.of(small).run(release("jdk-17"), release("fee"));
+
+    assertThat(onlyProblem(report, RehearsalProblem.STATE).reason())
+        .contains("The change from JDK 17 to JDK " + Runtime.version().feature() + " can be");
+  }
+
+  @Test
+  void aQuorateBeforePreview10IsRefused() throws IOException {
+    // The driver needs this class of a release before it can look for the later ones.
+    Path codec = temp.resolve("preview-9/io/quorate/Codec.class");
+    Files.createDirectories(codec.getParent());
+    try (var in = Codec.class.getResourceAsStream("Codec.class")) {
+      Files.copy(in, codec);
+    }
+
+    assertThatThrownBy(() -> ofData().run(Release.of(temp.resolve("preview-9")), release()))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContainingAll("the old release", "older than preview 10");
   }
 
   @Test

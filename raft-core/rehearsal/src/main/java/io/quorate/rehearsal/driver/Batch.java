@@ -59,8 +59,7 @@ final class Batch {
     }
   }
 
-  void apply(Slot slot, Replica replica, DataOutput out)
-      throws IOException, ReflectiveOperationException {
+  void apply(Slot slot, Replica replica, DataOutput out) throws Exception {
     OutcomeTexts described = requireNonNull(texts.get(slot));
     described.clear();
     long digestNanos = 0;
@@ -91,8 +90,7 @@ final class Batch {
     out.writeLong(digestNanos);
   }
 
-  private Outcome apply(LoggedCommand command, Replica replica, StringBuilder described)
-      throws ReflectiveOperationException {
+  private Outcome apply(LoggedCommand command, Replica replica, StringBuilder described) {
     pulse.beatAt(command.index());
     Thread.interrupted();
     try {
@@ -108,7 +106,6 @@ final class Batch {
       return new Outcome(Outcome.Kind.BROKEN, 0);
     }
     if (!command.reachesApply()) {
-
       return new Outcome(Outcome.Kind.APPLIED, 0);
     }
     boolean isDecoded = false;
@@ -135,7 +132,7 @@ final class Batch {
     if (results != null && result != null) {
       try {
         return new Outcome(
-            replica.asks("hasTakenBack") ? Outcome.Kind.TAKEN_BACK : Outcome.Kind.APPLIED,
+            replica.hasTakenBack() ? Outcome.Kind.TAKEN_BACK : Outcome.Kind.APPLIED,
             hash(writer.of(results.encode(result))));
       } catch (RuntimeException e) {
         // A server applies the command nevertheless.

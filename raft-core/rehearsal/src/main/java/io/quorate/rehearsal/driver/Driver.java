@@ -64,7 +64,7 @@ public final class Driver {
   static final int MAX_CHARS = 2000;
 
   /** The state machine of {@code raft-json} that knows its codecs. */
-  static final String TYPED = "io.quorate.json.TypedStateMachine";
+  private static final String TYPED = "io.quorate.json.TypedStateMachine";
 
   private static final String SECOND_ATTEMPT = "rehearsal-large-stack";
   private static final int CLEANUP_MILLIS = 10_000;
@@ -82,6 +82,7 @@ public final class Driver {
     String machine = in.readUTF();
     String codec = in.readUTF();
     String results = in.readUTF();
+    requireSupportedRelease();
     this.stateMachine = machine.isEmpty() ? new SpringParts() : new NamedPart(machine);
     Codec<Object> resultCodec = results.isEmpty() ? null : new NamedPart(results).codec();
     Object created = open(Slot.MAIN).machine();
@@ -94,6 +95,15 @@ public final class Driver {
       this.batch = new Batch(spring.codec(type), resultCodec, spring.commandClass(type), pulse);
     } else {
       this.batch = new Batch(new NamedPart(codec).codec(), resultCodec, null, pulse);
+    }
+  }
+
+  /** Preview 10 is the first release with the hooks that a {@link Replica} calls. */
+  private static void requireSupportedRelease() {
+    ClassLoader loader = Codec.class.getClassLoader();
+    if (loader.getResource("io/quorate/runtime/hook/StateMachineHooks.class") == null) {
+      throw new IllegalArgumentException("its Quorate is older than preview 10, which a rehearsal"
+          + " cannot run. Rehearse the new release alone, or upgrade to preview 10 first");
     }
   }
 
@@ -208,7 +218,8 @@ public final class Driver {
         out.writeBoolean(isTyped);
         out.writeBoolean(isTyped
             && (Boolean) read(read(read(machine, "service"), "settings"), "hasClients"));
-        out.writeBoolean(replica(slot).asks("hasRules"));
+        out.writeBoolean(replica(slot).hasRules());
+        out.writeUTF(System.getProperty("java.specification.version"));
       }
       case OPEN -> open(slot);
       case RESTORE ->
@@ -256,7 +267,7 @@ public final class Driver {
           || Thread.currentThread().getName().equals(SECOND_ATTEMPT)) {
         return failure;
       }
-      // A server does the same with a class that an earlier release lacks.
+      // A server also repeats such a restore with a larger stack.
       var again = new FutureTask<>(() -> restore(slot, file, offset, place));
       new Thread(null, again, SECOND_ATTEMPT, 256 << 20).start();
       return again.get();

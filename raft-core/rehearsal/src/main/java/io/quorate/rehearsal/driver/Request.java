@@ -8,8 +8,8 @@ package io.quorate.rehearsal.driver;
 public enum Request {
   /**
    * Takes the cluster and the names of the state machine and the codecs, which may be empty.
-   * Returns the version, whether the service is typed, whether it then has remote clients, and
-   * whether the rules of the log make a difference to it.
+   * Returns the version, whether the service is typed, whether it then has remote clients, whether
+   * the rules of the log make a difference to it, and the version of the JDK.
    */
   START,
   /** Replaces the state machine of the slot by an empty one. */

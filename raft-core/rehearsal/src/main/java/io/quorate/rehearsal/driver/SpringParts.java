@@ -2,6 +2,7 @@
 package io.quorate.rehearsal.driver;
 
 import io.quorate.Codec;
+import io.quorate.DurableStateMachine;
 import io.quorate.StateMachine;
 import io.quorate.rehearsal.driver.SpringBeans.Bean;
 import java.io.IOException;
@@ -17,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * The state machine and the codec that the Spring Boot starter would choose for an application.
  *
  * <p>For the Spring Boot starter, the driver reads the annotations of the application's classes and
- * calls its codec by reflection. A hook in the starter would be simpler, but the old release may
- * not have it.
+ * calls its codec by reflection. A hook in the starter would be simpler, but the old release does
+ * not have one.
  */
 final class SpringParts implements MachineFactory {
   static final String REMEDY = "Name a class or a static method with --state-machine or --codec, or"
@@ -33,7 +34,7 @@ final class SpringParts implements MachineFactory {
 
   SpringParts() throws IOException {
     try {
-      jsonCodec = defaultCodec();
+      jsonCodec = Class.forName("io.quorate.spring.DefaultCodec");
       resolvable = Class.forName("org.springframework.core.ResolvableType");
     } catch (ClassNotFoundException e) {
       throw new IllegalArgumentException(
@@ -41,14 +42,6 @@ final class SpringParts implements MachineFactory {
               + " codec. " + REMEDY);
     }
     beans = new SpringBeans(ApplicationClasses.on(System.getProperty("java.class.path")));
-  }
-
-  private static Class<?> defaultCodec() throws ClassNotFoundException {
-    try {
-      return Class.forName("io.quorate.spring.DefaultCodec");
-    } catch (ClassNotFoundException e) {
-      return Class.forName("io.quorate.spring.JsonCodec"); // Its name in preview 9.
-    }
   }
 
   @Override
@@ -63,7 +56,7 @@ final class SpringParts implements MachineFactory {
   }
 
   private static void requireOwnDirectory(Bean bean, Class<?> type) {
-    if (Replica.isDurable(type)
+    if (DurableStateMachine.class.isAssignableFrom(type)
         && !List.of(bean.creator().getParameterTypes()).equals(List.of(Path.class))) {
       throw new IllegalArgumentException(bean + " keeps its state on disk, and could open the real"
           + " database, because it does not take just one Path. " + REMEDY);

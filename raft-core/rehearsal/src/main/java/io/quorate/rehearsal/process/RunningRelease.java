@@ -33,7 +33,8 @@ public final class RunningRelease implements AutoCloseable {
   public record Read(Recoded.Reading reading, String detail) {}
 
   /** What a release tells at its start. Only a typed service is known to have remote clients. */
-  public record Traits(int version, boolean isTyped, boolean hasClients, boolean hasRules) {}
+  public record Traits(
+      int version, boolean isTyped, boolean hasClients, boolean hasRules, String jdk) {}
 
   private final String name;
   private final Duration stallTimeout;
@@ -75,8 +76,8 @@ public final class RunningRelease implements AutoCloseable {
           out.writeUTF(each);
         }
       };
-      ChildJvm.Reader<Traits> answer =
-          in -> new Traits(in.readInt(), in.readBoolean(), in.readBoolean(), in.readBoolean());
+      ChildJvm.Reader<Traits> answer = in -> new Traits(
+          in.readInt(), in.readBoolean(), in.readBoolean(), in.readBoolean(), in.readUTF());
       Traits traits = jvm.call(Request.START, Slot.MAIN, stallTimeout, arguments, answer);
       return new RunningRelease(
           name, jvm, stallTimeout, traits, !launch.resultCodec().isEmpty());
