@@ -58,13 +58,6 @@
       <version>${jackson.version}</version>
     </dependency>
 
-    <!-- The twin of the reader of class files. -->
-    <dependency>
-      <groupId>org.ow2.asm</groupId>
-      <artifactId>asm</artifactId>
-      <version>9.11.1</version>
-      <scope>test</scope>
-    </dependency>
     <!-- Applications keep the collections of these two libraries in their states. -->
     <dependency>
       <groupId>com.google.guava</groupId>
