@@ -13,6 +13,7 @@ import java.util.Date;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
@@ -118,6 +119,10 @@ class VerdictTest {
     List<String> names = new ArrayList<>(List.of("b", "a"));
     List<String> others;
     Set<String> set;
+    Set<Map.Entry<String, Integer>> entries;
+    LinkedHashSet<String> ordered = new LinkedHashSet<>(List.of("b", "a"));
+    LinkedHashMap<String, Integer> ranks = new LinkedHashMap<>(Map.of("a", 1));
+    LinkedList<String> linked = new LinkedList<>(List.of("b", "a"));
     SortedSet<String> sorted = new TreeSet<>();
     TreeSet<Key> keys = new TreeSet<>();
     Map<String, Integer> counts = new HashMap<>();
@@ -190,6 +195,12 @@ class VerdictTest {
     }),
     SHARED_BYTES(null, shop -> shop.bytes = shop.sameBytes = new byte[] {1}),
     RECORD_THAT_COPIES(null, shop -> shop.frozen = new Frozen(shop.names)),
+    COPY_OF_A_REVERSED_LIST(null, shop -> shop.names = new ArrayList<>(shop.names.reversed())),
+    COPY_OF_A_REVERSED_MAP(null, shop -> shop.counts = new LinkedHashMap<>(shop.ranks.reversed())),
+    WRAPPED_SEQUENCED_KEYS(
+        null, shop -> shop.set = Collections.unmodifiableSet(shop.ranks.sequencedKeySet())),
+    WRAPPED_SEQUENCED_ENTRIES(
+        null, shop -> shop.entries = Collections.unmodifiableSet(shop.ranks.sequencedEntrySet())),
 
     INTEGER_AS_AN_OBJECT(null, shop -> shop.any = 5),
     MAP_AS_AN_OBJECT(null, shop -> shop.any = Map.of("q", List.of(1), "b", true)),
@@ -232,6 +243,13 @@ class VerdictTest {
     LIST_IN_A_RECORD_TOO("Order.lines", shop -> shop.queue.add(new Order(1, shop.names))),
     ARRAY_IN_TWO_PLACES("Shop.sameNumbers", shop -> shop.numbers = shop.sameNumbers = new long[1]),
     VIEW_OF_KEYS("Shop.set", shop -> shop.set = shop.items.keySet()),
+    REVERSED_LIST("Shop.names", shop -> shop.names = shop.names.reversed()),
+    REVERSED_LIST_OF_A_STREAM(
+        "Shop.others",
+        shop -> shop.others = shop.names.stream().sorted().toList().reversed()),
+    REVERSED_LINKED_LIST("Shop.linked", shop -> shop.linked = shop.linked.reversed()),
+    REVERSED_MAP("Shop.counts", shop -> shop.counts = shop.ranks.reversed()),
+    REVERSED_SET("Shop.set", shop -> shop.set = shop.ordered.reversed()),
     WRAPPED_STORED_LIST(
         "Shop.others", shop -> shop.others = Collections.unmodifiableList(shop.names)),
     LONG_AS_AN_OBJECT("Shop.any", shop -> shop.any = 5L),
@@ -314,6 +332,21 @@ class VerdictTest {
     assertThat(List.of(live.apply(new Probe()), restored.apply(new Probe()))).containsOnly("null");
     assertThat(live.machine.state().text).isEqualTo(restored.machine.state().text);
     assertThat(live.machine.digest()).isEqualTo(restored.machine.digest());
+  }
+
+  @ParameterizedTest
+  @EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = "REVERSED_.*")
+  void theRefusalOfAReversedViewNamesTheRepair(Example example) {
+    assertThat(new BareReplica<>(SERVICE).outcomeOf(new Store(example)))
+        .contains("a view of")
+        .containsIgnoringCase("store a copy");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"REVERSED_MAP", "REVERSED_SET"})
+  void aReversedMapOrSetIsAlsoRefusedIfSharingIsAllowed(Example example) {
+    var replica = new BareReplica<>(SERVICE.withSharing(JsonSharing.ALLOW));
+    assertThat(replica.outcomeOf(new Store(example))).contains(example.field, "Store a copy");
   }
 
   @Test

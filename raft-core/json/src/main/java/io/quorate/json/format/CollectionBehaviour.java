@@ -273,9 +273,20 @@ public record CollectionBehaviour(
     return capacity < Integer.MAX_VALUE ? capacity : 0;
   }
 
-  /** A view gets this far only if the application allows all sharing. */
+  /**
+   * A view of keys or elements gets this far only if the application allows all sharing. The
+   * reversed view of a tracked map or set is never replaced, because logs depend on that verdict.
+   */
   private boolean isReplaceable() {
-    return PLAIN.contains(type.getName()) || isUnmodifiable(type) || isViewClass(type);
+    return PLAIN.contains(type.getName())
+        || isUnmodifiable(type)
+        || (isViewClass(type) && !Store.isReversedView(type));
+  }
+
+  /** Returns whether this is a result of {@code reversed()}, {@code sequencedKeySet()} or so. */
+  private boolean isSequencedView() {
+    return Store.isReversedView(type)
+        || type.getName().matches("java\\.util\\.(.*Reverse|SequencedMap\\$).*");
   }
 
   /**
@@ -298,8 +309,12 @@ public record CollectionBehaviour(
     boolean isKept = type == restored.type
         ? order == restored.order
         : isReplaceable() && restored.isReplaceable() && allows(restored, declared);
-    return isKept
-        ? null
+    if (isKept) {
+      return null;
+    }
+    return isSequencedView()
+        ? "it is a view of another collection, and comes back as a copy. Store a copy, as in new "
+            + restored.type.getSimpleName() + "<>(view)."
         : "a " + type.getName() + " comes back as a " + restored.type.getName()
             + ". Declare its exact class, or copy it into a plain collection of the declared type.";
   }

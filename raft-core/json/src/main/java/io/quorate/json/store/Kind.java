@@ -22,8 +22,8 @@ public enum Kind {
   HEAP(PriorityQueue.class, HeapView.class),
   TREE_MAP(TreeMap.class, SortedView.class),
   TREE_SET(TreeSet.class, SortedKeyView.class),
-  LINKED_MAP(LinkedHashMap.class, MapView.class),
-  LINKED_SET(LinkedHashSet.class, KeyView.class),
+  LINKED_MAP(LinkedHashMap.class, LinkedMapView.class),
+  LINKED_SET(LinkedHashSet.class, LinkedSetView.class),
   HASH_MAP(HashMap.class, TableMapView.class),
   HASH_SET(HashSet.class, TableSetView.class),
   CONCURRENT_MAP(ConcurrentHashMap.class, TableMapView.class);

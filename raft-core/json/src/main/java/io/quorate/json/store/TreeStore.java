@@ -3,7 +3,6 @@ package io.quorate.json.store;
 
 import static java.util.Objects.requireNonNull;
 
-import io.quorate.Changes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -66,11 +65,10 @@ sealed class TreeStore extends Store permits HeapStore {
     return switch (kind) {
       case ARRAY_LIST -> new ListView<>(this);
       case LINKED_LIST, ARRAY_DEQUE -> new DequeView<>(this);
-
       case TREE_MAP -> new SortedView<>(this);
       case TREE_SET -> new SortedKeyView<>(new SortedView<>(this));
-      case LINKED_MAP -> new MapView<>(this, false);
-      default -> new KeyView<>(new MapView<>(this, false));
+      case LINKED_MAP -> new LinkedMapView<>(this, false);
+      default -> new LinkedSetView<>(new LinkedMapView<>(this, false));
     };
   }
 

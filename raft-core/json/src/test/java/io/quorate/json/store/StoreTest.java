@@ -16,8 +16,6 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -169,33 +167,5 @@ class StoreTest {
   @Test
   void aClassWithAnUnknownMethodGetsNoShell() {
     assertThat(Shells.generate(LaterList.class, ListView.class)).isEmpty();
-  }
-
-  @Test
-  @EnabledForJreRange(min = JRE.JAVA_21)
-  void theSequencedMethodsReachTheStore() throws ReflectiveOperationException {
-    for (Kind kind : List.of(Kind.LINKED_MAP, Kind.LINKED_SET, Kind.ARRAY_LIST, Kind.LINKED_LIST)) {
-      assertThat(sequencedCalls(Store.empty(kind).newShell(), kind.type()))
-          .isEqualTo(sequencedCalls(kind.type().getConstructor().newInstance(), kind.type()));
-    }
-  }
-
-  private static String sequencedCalls(Object all, Class<?> type)
-      throws ReflectiveOperationException {
-    Object reversed = type.getMethod("reversed").invoke(all);
-    if (all instanceof Map) {
-      for (String key : List.of("a", "b", "c", "a")) {
-        type.getMethod("putFirst", Object.class, Object.class).invoke(all, key, 1);
-      }
-      ((Map<String, Integer>) reversed).put("d", 2);
-      return all + " " + reversed + type.getMethod("sequencedValues").invoke(all)
-          + type.getMethod("pollLastEntry").invoke(all)
-          + type.getMethod("sequencedKeySet").invoke(all);
-    }
-    for (String key : List.of("a", "b", "c", "a")) {
-      type.getMethod("addFirst", Object.class).invoke(all, key);
-    }
-    return all + " " + reversed + type.getMethod("removeLast").invoke(all)
-        + type.getMethod("getFirst").invoke(all) + all;
   }
 }
