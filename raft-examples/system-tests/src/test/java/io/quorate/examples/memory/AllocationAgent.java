@@ -3,27 +3,35 @@ package io.quorate.examples.memory;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.classfile.Attributes;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeModel;
+import java.lang.classfile.Instruction;
+import java.lang.classfile.MethodBuilder;
+import java.lang.classfile.MethodElement;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.attribute.StackMapTableAttribute;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDescs;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.ProtectionDomain;
-import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.Handle;
-import org.objectweb.asm.MethodVisitor;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Type;
+import java.util.stream.Stream;
 
 /** A Java agent that adds a call of {@link AllocationHook} to each allocation. */
 public final class AllocationAgent implements ClassFileTransformer {
-  private static final String HOOK = Type.getInternalName(AllocationHook.class);
+  private static final String HOOK = AllocationHook.class.getName().replace('.', '/');
+
+  /** New stack maps would need the classes that a method names, so the old ones are kept. */
+  private static final ClassFile FILES = ClassFile.of(ClassFile.StackMapsOption.DROP_STACK_MAPS);
 
   private AllocationAgent() {}
 
@@ -42,7 +50,7 @@ public final class AllocationAgent implements ClassFileTransformer {
   static String option(Path directory) throws IOException {
     Path jar = directory.resolve("agent.jar");
     Manifest manifest = new Manifest();
-    Attributes attributes = manifest.getMainAttributes();
+    var attributes = manifest.getMainAttributes();
     attributes.putValue("Manifest-Version", "1.0");
     attributes.putValue("Premain-Class", AllocationAgent.class.getName());
     attributes.putValue("Boot-Class-Path", jar.getFileName().toString());
@@ -58,10 +66,11 @@ public final class AllocationAgent implements ClassFileTransformer {
   public static void premain(String arguments, Instrumentation jvm)
       throws UnmodifiableClassException {
     jvm.addTransformer(new AllocationAgent(), true);
-    for (Class<?> loaded : jvm.getAllLoadedClasses()) {
-      if (isUtility(loaded.getName()) && jvm.isModifiableClass(loaded)) {
-        jvm.retransformClasses(loaded);
-      }
+    // The JVM does not transform a class that the agent itself loads, so a second pass follows.
+    for (int pass = 0; pass < 2; pass++) {
+      jvm.retransformClasses(Stream.of(jvm.getAllLoadedClasses())
+          .filter(loaded -> isUtility(loaded.getName()) && jvm.isModifiableClass(loaded))
+          .toArray(Class<?>[]::new));
     }
   }
 
@@ -72,49 +81,33 @@ public final class AllocationAgent implements ClassFileTransformer {
     if (!isQuorate(className) && !isUtility(className)) {
       return null;
     }
-    ClassReader reader = new ClassReader(code);
-    ClassWriter writer = new ClassWriter(reader, 0);
-    reader.accept(
-        new ClassVisitor(Opcodes.ASM9, writer) {
-          @Override
-          public MethodVisitor visitMethod(
-              int access, String method, String type, String signature, String[] exceptions) {
-            return new HookCalls(super.visitMethod(access, method, type, signature, exceptions));
-          }
-        },
-        0);
-    return writer.toByteArray();
+    return FILES.transformClass(
+        FILES.parse(code), ClassTransform.transformingMethods(AllocationAgent::addCalls));
   }
 
   /** Each call follows its instruction, because stack map frames refer to the offset of a NEW. */
-  private static final class HookCalls extends MethodVisitor {
-    HookCalls(MethodVisitor next) {
-      super(Opcodes.ASM9, next);
+  private static void addCalls(MethodBuilder method, MethodElement part) {
+    if (!(part instanceof CodeModel body)) {
+      method.with(part);
+      return;
     }
-
-    @Override
-    public void visitTypeInsn(int opcode, String type) {
-      super.visitTypeInsn(opcode, type);
-      callIf(opcode == Opcodes.NEW || opcode == Opcodes.ANEWARRAY);
-    }
-
-    @Override
-    public void visitIntInsn(int opcode, int operand) {
-      super.visitIntInsn(opcode, operand);
-      callIf(opcode == Opcodes.NEWARRAY);
-    }
-
-    /** Even a lambda without values, or the equals of a record, needs memory at its first use. */
-    @Override
-    public void visitInvokeDynamicInsn(String name, String type, Handle factory, Object... values) {
-      super.visitInvokeDynamicInsn(name, type, factory, values);
-      callIf(true);
-    }
-
-    private void callIf(boolean allocates) {
-      if (allocates) {
-        super.visitMethodInsn(Opcodes.INVOKESTATIC, HOOK, "onAllocation", "()V", false);
+    method.withCode(code -> {
+      for (CodeElement element : body) {
+        code.with(element);
+        if (element instanceof Instruction instruction && allocates(instruction.opcode())) {
+          code.invokestatic(ClassDesc.ofInternalName(HOOK), "onAllocation", ConstantDescs.MTD_void);
+        }
       }
-    }
+      body.findAttribute(Attributes.stackMapTable())
+          .ifPresent(frames -> code.with(StackMapTableAttribute.of(frames.entries())));
+    });
+  }
+
+  /** Even a lambda without values, or the equals of a record, needs memory at its first use. */
+  private static boolean allocates(Opcode opcode) {
+    return switch (opcode) {
+      case NEW, NEWARRAY, ANEWARRAY, INVOKEDYNAMIC -> true;
+      default -> false;
+    };
   }
 }

@@ -67,9 +67,9 @@ final class AllocationSearch {
       System.out.println(name + ": no recovery after " + place);
     }
     System.out.println(name + ": " + tried.size() + " places");
-    // The JVM ignores an agent that cannot read its class files.
+    // The JVM ignores the exceptions of an agent.
     if (!includesJdk(tried)) {
-      throw new AssertionError("no allocation of the JDK has failed: ASM may be too old for it");
+      throw new AssertionError("no allocation of the JDK has failed: the agent may not work");
     }
   }
 

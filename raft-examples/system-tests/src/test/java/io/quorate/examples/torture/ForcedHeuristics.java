@@ -6,18 +6,21 @@ import io.quorate.core.api.Input;
 import io.quorate.runtime.coalescing.BusyGroups;
 import io.quorate.runtime.context.LoopTask;
 import java.io.IOException;
-import java.lang.invoke.MethodHandles;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeTransform;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.MethodTransform;
+import java.lang.classfile.TypeKind;
+import java.lang.classfile.instruction.ReturnInstruction;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDescs;
+import java.lang.constant.MethodTypeDesc;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.MethodVisitor;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Type;
 
 /**
  * Forces thrifty replication, commit coalescing and the lingering of proposals on in a server's
@@ -90,69 +93,43 @@ public final class ForcedHeuristics {
     return delays;
   }
 
-  /** Takes another class of the package, because a literal would load the class unchanged. */
   private static void filter(Class<?> neighbour, String name, String... methods)
       throws IOException, IllegalAccessException {
-    ClassReader reader = new ClassReader(neighbour.getPackageName() + "." + name);
-    ClassWriter writer = new ClassWriter(reader, 0);
     Set<String> missing = new HashSet<>(List.of(methods));
-    reader.accept(
-        new ClassVisitor(Opcodes.ASM9, writer) {
-          @Override
-          public MethodVisitor visitMethod(
-              int access, String method, String type, String signature, String[] exceptions) {
-            MethodVisitor next = super.visitMethod(access, method, type, signature, exceptions);
-            return missing.remove(method)
-                ? new Filter(next, method, Type.getReturnType(type))
-                : next;
-          }
-        },
-        0);
+    ClassRewrite.define(neighbour, name, (type, element) -> {
+      if (element instanceof MethodModel method
+          && missing.remove(method.methodName().stringValue())) {
+        Filter filter = new Filter(method.methodName().stringValue(), method.methodTypeSymbol());
+        type.transformMethod(method, MethodTransform.transformingCode(filter));
+      } else {
+        type.with(element);
+      }
+    });
     if (!missing.isEmpty()) {
       throw new IllegalStateException(name + " lacks " + missing);
     }
-    MethodHandles.privateLookupIn(neighbour, MethodHandles.lookup())
-        .defineClass(writer.toByteArray());
   }
 
-  private static final class Filter extends MethodVisitor {
-    private final String method;
-    private final Type result;
-
-    Filter(MethodVisitor next, String method, Type result) {
-      super(Opcodes.ASM9, next);
-      this.method = method;
-      this.result = result;
-    }
-
+  private record Filter(String method, MethodTypeDesc type) implements CodeTransform {
     @Override
-    public void visitCode() {
-      super.visitCode();
+    public void atStart(CodeBuilder code) {
       if (method.equals(EXPECT)) {
-        visitVarInsn(Opcodes.ILOAD, 1);
-        call(Type.INT_TYPE);
-        visitVarInsn(Opcodes.ISTORE, 1);
-        visitVarInsn(Opcodes.LLOAD, 2);
-        call(Type.LONG_TYPE);
-        visitVarInsn(Opcodes.LSTORE, 2);
+        call(code.iload(1), ConstantDescs.CD_int).istore(1);
+        call(code.lload(2), ConstantDescs.CD_long).lstore(2);
       }
     }
 
     @Override
-    public void visitInsn(int opcode) {
-      if (opcode == Opcodes.IRETURN || opcode == Opcodes.LRETURN) {
-        call(result);
+    public void accept(CodeBuilder code, CodeElement element) {
+      if (element instanceof ReturnInstruction exit && exit.typeKind() != TypeKind.VOID) {
+        call(code, type.returnType());
       }
-      super.visitInsn(opcode);
+      code.with(element);
     }
 
-    private void call(Type value) {
-      visitMethodInsn(
-          Opcodes.INVOKESTATIC,
-          Type.getInternalName(ForcedHeuristics.class),
-          method,
-          Type.getMethodDescriptor(value, value),
-          false);
+    private CodeBuilder call(CodeBuilder code, ClassDesc value) {
+      ClassDesc self = ClassDesc.of(ForcedHeuristics.class.getName());
+      return code.invokestatic(self, method, MethodTypeDesc.of(value, value));
     }
   }
 }
