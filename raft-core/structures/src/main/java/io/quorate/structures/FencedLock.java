@@ -367,9 +367,7 @@ public final class FencedLock implements Lock {
   private Hold ownHold() {
     Hold hold = holds.get().get(name.name());
     if (hold == null) {
-      Thread thread = Thread.currentThread();
-      // A virtual thread has no name by default.
-      String who = thread.getName().isEmpty() ? "#" + thread.threadId() : thread.getName();
+      String who = Printable.nameOf(Thread.currentThread());
       throw new IllegalMonitorStateException(
           Printable.line("the thread " + who + " does not hold " + name));
     }
