@@ -102,14 +102,17 @@ public abstract class StateMachineHooks extends MeasuredState {
     return null;
   }
 
-  /** Calls {@link #hasRules()} if a state machine has it. A rehearsal calls this by its name. */
+  /**
+   * Calls {@link #hasRules()} if a state machine has it. A rehearsal also calls this in the last
+   * release.
+   */
   public static boolean hasRules(Object machine) {
     return machine instanceof StateMachineHooks hooks && hooks.hasRules();
   }
 
   /**
    * Gives a state machine the rules of a place in the log, which are the current ones if the log
-   * has a secret there. A rehearsal calls this method by its name.
+   * has a secret there. A rehearsal also calls this in the last release.
    */
   public static void useRulesOfLog(Object machine, Bytes secret) {
     if (machine instanceof StateMachineHooks hooks) {
@@ -154,7 +157,8 @@ public abstract class StateMachineHooks extends MeasuredState {
   }
 
   /**
-   * Calls {@link #hasTakenBack()} if a state machine has it. A rehearsal calls this by its name.
+   * Calls {@link #hasTakenBack()} if a state machine has it. A rehearsal also calls this in the
+   * last release.
    */
   public static boolean hasTakenBack(Object machine) {
     return machine instanceof StateMachineHooks hooks && hooks.hasTakenBack();
@@ -178,8 +182,8 @@ public abstract class StateMachineHooks extends MeasuredState {
   }
 
   /**
-   * Calls {@link #beforeEntry(long, int)} if a state machine has it. A rehearsal calls this by its
-   * name.
+   * Calls {@link #beforeEntry(long, int)} if a state machine has it. A rehearsal also calls this in
+   * the last release.
    */
   public static void beforeEntry(Object machine, long index, int version) {
     if (machine instanceof StateMachineHooks hooks) {
@@ -187,7 +191,10 @@ public abstract class StateMachineHooks extends MeasuredState {
     }
   }
 
-  /** Calls {@link #lastEvents()} if a state machine has it. A rehearsal calls this by its name. */
+  /**
+   * Calls {@link #lastEvents()} if a state machine has it. A rehearsal also calls this in the last
+   * release.
+   */
   public static @Nullable String lastEvents(Object machine) {
     return machine instanceof StateMachineHooks hooks ? hooks.lastEvents() : null;
   }
