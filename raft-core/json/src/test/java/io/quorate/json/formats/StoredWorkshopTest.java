@@ -56,8 +56,12 @@ class StoredWorkshopTest {
     try (WorkshopServer server = new WorkshopServer(stored.resolve("data"))) {
       assertThat(Stream.of(1, 2).map(server::callOnce).flatMap(List::stream))
           .containsExactlyElementsOf(Files.readAllLines(stored.resolve("outcomes.txt")));
-      // A release that writes other bytes for these commands may refuse their retries.
-      Stream.of(1, 2).forEach(server::callOnceWithLooseBytes);
+      // A release that writes other bytes for these commands may refuse their retries. From preview
+      // 10 on, a marked boxed 0 has failed in the first round, and so has freed its key.
+      String calls = Files.readString(stored.resolve("calls.txt"));
+      Stream.of(1, 2)
+          .filter(round -> !calls.contains("loose-" + round + "-1 fails"))
+          .forEach(server::callOnceWithLooseBytes);
       assertThat(server.content()).isEqualTo(Files.readAllLines(stored.resolve("content.txt")));
     }
   }
