@@ -20,15 +20,14 @@ class BusyLogRollbackTest {
   @DisplayName(
       "the last release reads, continues and cleans today's log, and today's code opens it again")
   void rollsBackAndForth(@TempDir(cleanup = ON_SUCCESS) Path directory) throws Exception {
-    Jars release = Jars.lastRelease();
-    Path classes = release.compile(BusyLog.class, directory.resolve("classes"));
-    Jars today = Jars.today().with(classes);
+    Jars release = Jars.lastRelease().withPrograms();
+    Jars today = Jars.today().withPrograms();
 
     String atKill = run(today, directory, "0", "kill");
     List<String> indexed = names(directory, ".index");
     assertThat(indexed).hasSizeGreaterThan(10);
 
-    assertThat(run(release.with(classes), directory, atKill, "120")).isEqualTo("120");
+    assertThat(run(release, directory, atKill, "120")).isEqualTo("120");
     assertThat(names(directory, ".log")).as("cleaned segments").doesNotContain(indexed.get(0));
 
     assertThat(run(today, directory, "120", "140")).isEqualTo("140");

@@ -4,6 +4,7 @@ package io.quorate.compatibility;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
+import io.quorate.fixtures.Folders;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -23,16 +24,21 @@ import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The class path of Quorate and its dependencies, as they are today or were in the last release.
- */
-record Jars(String name, List<Path> classPath) {
+/** The class path of Quorate and its dependencies, and the JDK, of today or of the last release. */
+record Jars(String name, Path javaHome, List<Path> classPath) {
   static final Path REPOSITORY = Path.of("../..").toAbsolutePath().normalize();
 
   private static final Path RELEASES = REPOSITORY.resolve("docs/operate/upgrades.md");
   private static final Pattern ROW = Pattern.compile("(?m)^\\| ([^|]+) \\| `([0-9a-f]{7,})` \\|$");
 
+  private static final Path OWN_JDK = Path.of(System.getProperty("java.home"));
+  private static final Path GUARDS = Path.of("src/test/java/io/quorate/compatibility");
+
+  /** The oldest Java on which the last release runs. */
+  private static final String OLD_JAVA = "17";
+
   private static @Nullable Jars lastRelease;
+  private static @Nullable Path programs;
 
   /** Returns the class path of this test, without the classes of the test itself. */
   static Jars today() {
@@ -40,6 +46,7 @@ record Jars(String name, List<Path> classPath) {
     Path tests = Path.of(URI.create(own.toString()));
     return new Jars(
         "today",
+        OWN_JDK,
         Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
             .map(entry -> Path.of(entry).toAbsolutePath())
             .filter(entry -> Files.exists(entry) && !entry.equals(tests))
@@ -61,10 +68,17 @@ record Jars(String name, List<Path> classPath) {
       try (Stream<Path> files = Files.list(Path.of(inRepository(build).strip()))) {
         lastRelease = new Jars(
             row.group(1).replace(' ', '-'),
+            oldJdk(),
             files.filter(file -> file.toString().endsWith(".jar")).sorted().toList());
       }
     }
     return lastRelease;
+  }
+
+  private static Path oldJdk() {
+    String ofCi = System.getenv().getOrDefault("JAVA_HOME_" + OLD_JAVA + "_X64", "");
+    String home = System.getProperty("quorate.oldJavaHome", ofCi);
+    return home.isEmpty() ? OWN_JDK : Path.of(home).toAbsolutePath();
   }
 
   /** Runs a command at the top of the repository, and returns its standard output. */
@@ -88,39 +102,50 @@ record Jars(String name, List<Path> classPath) {
     }
   }
 
-  /** Returns these jars with the classes of a program in front of them. */
-  Jars with(Path classes) {
-    return new Jars(name, Stream.concat(Stream.of(classes), classPath.stream()).toList());
+  /** Returns these jars behind the guards' programs, which are compiled for the last release. */
+  Jars withPrograms() throws IOException, InterruptedException {
+    return new Jars(name, javaHome, List.of(programs())).before(this);
   }
 
   /** Returns these jars with others behind them, which supply the classes that these lack. */
   Jars before(Jars others) {
     return new Jars(
-        name, Stream.concat(classPath.stream(), others.classPath.stream()).toList());
+        name,
+        javaHome,
+        Stream.concat(classPath.stream(), others.classPath.stream()).toList());
   }
 
-  /** Compiles the package of one of this module's programs against these jars. */
-  Path compile(Class<?> program, Path classes) throws IOException {
-    return compile(Path.of("src/test/java", program.getPackageName().split("\\.")), classes);
+  /** Compiles the subpackages of this package once, and returns the directory of the classes. */
+  private static synchronized Path programs() throws IOException, InterruptedException {
+    if (programs == null) {
+      Path classes = Files.createDirectories(Path.of("target/programs")).toAbsolutePath();
+      Folders.delete(classes);
+      try (Stream<Path> files = Files.walk(GUARDS)) {
+        lastRelease()
+            .compile(
+                files
+                    .filter(file -> file.toString().endsWith(".java"))
+                    .filter(file -> !GUARDS.equals(file.getParent()))
+                    .toList(),
+                Files.createDirectory(classes));
+      }
+      programs = classes;
+    }
+    return programs;
   }
 
-  /** Compiles all sources below a directory against these jars. Returns {@code classes}. */
-  Path compile(Path sources, Path classes) throws IOException {
+  private void compile(List<Path> sources, Path classes) throws IOException {
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-    List<String> options = List.of(
-        "--release", "17", "-proc:none", "-d", Files.createDirectories(classes).toString());
-    try (Stream<Path> files = Files.walk(sources);
-        StandardJavaFileManager manager = compiler.getStandardFileManager(null, null, UTF_8)) {
+    List<String> options = List.of("--release", OLD_JAVA, "-proc:none", "-d", classes.toString());
+    try (StandardJavaFileManager manager = compiler.getStandardFileManager(null, null, UTF_8)) {
       manager.setLocationFromPaths(StandardLocation.CLASS_PATH, classPath);
-      var units = manager.getJavaFileObjectsFromPaths(
-          files.filter(file -> file.toString().endsWith(".java")).toList());
+      var units = manager.getJavaFileObjectsFromPaths(sources);
       StringWriter errors = new StringWriter();
       if (!compiler.getTask(errors, manager, null, options, null, units).call()) {
-        throw new AssertionError(sources + " does not compile against the jars of " + name
-            + "; see docs/compatibility.md\n" + errors);
+        throw new AssertionError("the programs do not compile for " + name + " on Java " + OLD_JAVA
+            + "; see docs/contribute/compatibility.md\n" + errors);
       }
     }
-    return classes;
   }
 
   /** Returns the value for the option {@code -cp}. */

@@ -8,10 +8,8 @@ import static io.quorate.compatibility.MixedCluster.SERVERS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.io.CleanupMode.ON_SUCCESS;
 
-import io.quorate.compatibility.ledger.LedgerServer;
 import io.quorate.compatibility.typed.NotesClient;
 import io.quorate.compatibility.typed.NotesServer;
-import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,13 +24,7 @@ class MixedTypedTest {
 
   @Test
   void anUpgradeAndARollback() throws Exception {
-    Path classes = compile(Jars.lastRelease());
-    thereAndBack(Jars.lastRelease().with(classes), Jars.today().with(classes));
-  }
-
-  private Path compile(Jars release) throws IOException {
-    Path classes = release.compile(LedgerServer.class, directory.resolve("classes"));
-    return release.with(classes).compile(NotesServer.class, classes);
+    thereAndBack(Jars.lastRelease().withPrograms(), Jars.today().withPrograms());
   }
 
   private void thereAndBack(Jars first, Jars second) throws Exception {

@@ -17,7 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The driver of a rehearsal must run on the jars of the last release. */
+/** The driver of a rehearsal must run on the jars and the JDK of the last release. */
 class OldReleaseRehearsalTest {
   @TempDir
   private Path directory;
@@ -35,9 +35,9 @@ class OldReleaseRehearsalTest {
         node.propose("command-" + i).join();
       }
     }
-    Jars jars = Jars.lastRelease();
-    Path classes = jars.compile(LedgerServer.class, directory.resolve("classes"));
-    Release old = Release.of(jars.with(classes).asOption())
+    Jars jars = Jars.lastRelease().withPrograms();
+    Release old = Release.of(jars.asOption())
+        .javaHome(jars.javaHome())
         .stateMachine(LedgerServer.class.getPackageName() + ".Ledger")
         .codec("Codec#utf8")
         .resultCodec("Codec#int64");

@@ -45,6 +45,7 @@ final class Program implements AutoCloseable {
         .classPath(jars.asOption())
         .running(arguments)
         .directory(directory.toFile());
+    jvm.command().set(0, jars.javaHome().resolve("bin/java").toString());
     process = ChildProcess.piped(jvm, ProcessBuilder.Redirect.to(log.toFile()));
     reader = new Thread(() -> read(events), name);
     reader.setDaemon(true);

@@ -39,14 +39,14 @@ class ReleaseTwinTest {
 
   private void compare(int commands) throws Exception {
     Jars release = Jars.lastRelease();
-    Path classes = release.compile(SqlConsole.class, directory.resolve("classes"));
     Map<String, Integer> outcomes = new TreeMap<>();
-    try (Program old = start(release.with(classes));
-        Program today = start(Jars.today().with(classes))) {
-      Twins twins = new Twins(old, today);
+    try (Program old = start(release.withPrograms());
+        Program today = start(Jars.today().withPrograms())) {
       long seed = Long.getLong("first", 1);
       for (int done = 0; done < commands; done += RandomSql.COMMANDS, seed++) {
         List<String> script = RandomSql.script(seed);
+        // Stored logs have both rules.
+        Twins twins = new Twins(old, today, seed % 2 == 0 ? "new-of-preview-9" : "new");
         Run run = twins.run(script);
         if (run.differs()) {
           throw new AssertionError(
@@ -79,11 +79,11 @@ class ReleaseTwinTest {
     }
   }
 
-  private record Twins(Program old, Program today) {
+  private record Twins(Program old, Program today, String start) {
     Run run(List<String> script) throws InterruptedException {
       List<String> answers = new ArrayList<>();
-      old.ask("new");
-      today.ask("new");
+      old.ask(start);
+      today.ask(start);
       while (true) {
         String line = script.get(answers.size());
         answers.add(old.ask(line));

@@ -10,11 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.io.CleanupMode.ON_SUCCESS;
 
 import io.quorate.compatibility.Writes.Write;
-import io.quorate.compatibility.ledger.LedgerClient;
-import io.quorate.compatibility.ledger.LedgerServer;
 import io.quorate.compatibility.office.OfficeClient;
 import io.quorate.compatibility.office.OfficeServer;
-import io.quorate.compatibility.typed.NotesServer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,9 +21,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Processes of the last release work beside today's. The application is compiled once, against the
- * old jars. All servers and a client of each release write during the whole test, and only the
- * commands of a server that stops may fail.
+ * Processes of the last release, on its JDK, work beside today's. The application is compiled once,
+ * against the old jars. All servers and a client of each release write during the whole test, and
+ * only the commands of a server that stops may fail.
  */
 class RollingUpgradeTest {
   @TempDir(cleanup = ON_SUCCESS)
@@ -36,22 +33,8 @@ class RollingUpgradeTest {
   private String step = "";
 
   @Test
-  @DisplayName("servers with one group are upgraded one by one under load, and go back")
-  void oneGroup() throws Exception {
-    Jars release = Jars.lastRelease();
-    Path classes = release.compile(LedgerServer.class, directory.resolve("classes"));
-    try (var cluster = new MixedCluster(directory, 1, LedgerServer.class, LedgerClient.class)) {
-      upgradeFrom(release, classes, cluster);
-    }
-  }
-
-  @Test
-  @DisplayName("so do servers with TLS, a database, keys, the structures and a typed service")
+  @DisplayName("servers with TLS, locks, SQLite and a typed service are upgraded, and go back")
   void allFeatures() throws Exception {
-    Jars release = Jars.lastRelease();
-    Path classes = release.compile(LedgerServer.class, directory.resolve("classes"));
-    release.with(classes).compile(NotesServer.class, classes);
-    release.with(classes).compile(OfficeServer.class, classes);
     try (var cluster = new MixedCluster(directory, 2, OfficeServer.class, OfficeClient.class)) {
       cluster.enableTls();
       Office office = new Office(cluster);
@@ -59,8 +42,9 @@ class RollingUpgradeTest {
           office,
           new Handles(cluster, office),
           new Registrations(cluster),
+          new Books(cluster),
           new TypedGroup(cluster, OfficeServer.NOTES));
-      upgradeFrom(release, classes, cluster);
+      upgradeFrom(Jars.lastRelease(), cluster);
     }
   }
 
@@ -68,9 +52,9 @@ class RollingUpgradeTest {
     further.forEach(action);
   }
 
-  private void upgradeFrom(Jars release, Path application, MixedCluster cluster) throws Exception {
+  private void upgradeFrom(Jars release, MixedCluster cluster) throws Exception {
     try {
-      upgrade(cluster, release.with(application), Jars.today().with(application));
+      upgrade(cluster, release.withPrograms(), Jars.today().withPrograms());
     } catch (AssertionError e) {
       throw new AssertionError(
           "The rolling upgrade from " + release + " fails at the step \"" + step
@@ -84,6 +68,7 @@ class RollingUpgradeTest {
     for (String server : SERVERS) {
       cluster.start(server, old);
     }
+    cluster.awaitProgress(OfficeServer.BANK); // Each server starts this group last.
     cluster.start(OLD_CLIENT, old);
     cluster.start(NEW_CLIENT, today);
     cluster.awaitProgress();

@@ -17,12 +17,12 @@ import java.util.Map;
 public final class LedgerClient {
   private LedgerClient() {}
 
-  /** Takes the name of the writer, the number of groups, and all addresses. */
-  public static void main(String[] args) throws IOException {
-    serve(args, Console.Operations.NONE);
-  }
-
-  /** Runs the client, with these operations for the groups without a ledger. */
+  /**
+   * Runs the client.
+   *
+   * @param args the name of the writer, the number of groups, and all addresses
+   * @param further operations for the groups without a ledger
+   */
   public static void serve(String[] args, Console.Operations further) throws IOException {
     List<RaftClient<String, Long>> clients = new ArrayList<>();
     for (int group = 0; group < Integer.parseInt(args[1]); group++) {

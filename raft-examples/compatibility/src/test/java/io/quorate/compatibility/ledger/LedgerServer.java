@@ -27,6 +27,11 @@ public final class LedgerServer {
           .build())
       .build();
 
+  /** The settings for a state whose snapshot would have thousands of the small chunks. */
+  public static final RaftConfig LARGE_CHUNKS = CONFIG.toBuilder()
+      .snapshots(CONFIG.snapshots().toBuilder().chunkBytes(16 << 10).build())
+      .build();
+
   private final List<Ledger> ledgers = new ArrayList<>();
   private final List<RaftNode<String, Long>> nodes = new ArrayList<>();
 
@@ -38,11 +43,6 @@ public final class LedgerServer {
   private LedgerServer() {}
 
   /** Takes the name of the writer, the number of groups, all addresses, and the own id. */
-  public static void main(String[] args) throws IOException {
-    serve(args, server -> Console.Operations.NONE);
-  }
-
-  /** Runs the server. The extension starts only if there are several groups. */
   public static void serve(String[] args, Extension extension) throws IOException {
     int groups = Integer.parseInt(args[1]);
     Map<NodeId, String> seeds = new TreeMap<>();
@@ -53,19 +53,6 @@ public final class LedgerServer {
     NettyTransport transport = Console.transport(self, seeds.getOrDefault(self, ""));
     Path data = Path.of(self.value());
     LedgerServer process = new LedgerServer();
-    if (groups == 1) {
-      Ledger ledger = new Ledger();
-      RaftNode.Builder<String, Long> node = RaftNode.builder(ledger, Codec.utf8())
-          .openAdministration(true)
-          .config(CONFIG)
-          .transport(transport)
-          .dataDirectory(data)
-          .seeds(seeds);
-      process.start(args[0], ledger, node);
-      Console.serve(groups, process::run, Console.Operations.NONE);
-      process.nodes.get(0).close();
-      return;
-    }
     try (RaftServer server = RaftServer.builder()
         .openAdministration(true)
         .config(CONFIG)

@@ -23,6 +23,10 @@ public final class OfficeClient {
         Console.CLUSTER,
         Desk.LEASE,
         client -> Console.connect(client, args[2], OfficeServer.STRUCTURES)));
+    var transfers = RaftClient.builder(Console.CLUSTER, Codec.utf8(), Codec.int64());
+    RaftClient<String, Long> bank =
+        Console.connect(transfers, args[2], OfficeServer.BANK).build();
+    Console.startLoad(args[0], OfficeServer.BANK, Console.PAUSE, bank::propose);
     Operations notes = NotesClient.start(args[0], args[2], OfficeServer.NOTES);
     LedgerClient.serve(args, (operation, group, arguments) -> switch (group) {
       case OfficeServer.NOTES -> notes.run(operation, group, arguments);

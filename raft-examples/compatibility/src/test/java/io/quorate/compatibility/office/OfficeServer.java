@@ -16,11 +16,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** A {@link LedgerServer} with three further groups. */
+/** A {@link LedgerServer} with four further groups. */
 public final class OfficeServer implements Operations {
   public static final int INVOICES = 100;
   public static final int STRUCTURES = 101;
   public static final int NOTES = 102;
+  public static final int BANK = 103;
 
   /** Only the policy takes light snapshots. */
   private static final RaftConfig COMPACTING = LedgerServer.CONFIG.toBuilder()
@@ -35,6 +36,7 @@ public final class OfficeServer implements Operations {
   private final Structures structures;
   private final Operations desk;
   private final Operations notes;
+  private final Operations teller;
 
   private OfficeServer(RaftServer server, String writer) throws IOException {
     invoices = new Invoices(Path.of(server.id() + "-invoices"));
@@ -48,9 +50,10 @@ public final class OfficeServer implements Operations {
     structures = Structures.builder().lease(Desk.LEASE).clients().start(server, STRUCTURES);
     desk = new Registry(structures);
     notes = NotesServer.start(writer, server, NOTES);
+    teller = new Teller(server, writer);
   }
 
-  /** Takes the arguments of a {@link LedgerServer} with several groups. */
+  /** Takes the arguments of a {@link LedgerServer}. */
   public static void main(String[] args) throws IOException {
     LedgerServer.serve(args, server -> new OfficeServer(server, args[0]));
   }
@@ -59,6 +62,8 @@ public final class OfficeServer implements Operations {
   public Object run(String operation, int group, List<String> arguments) throws IOException {
     if (group == NOTES) {
       return notes.run(operation, group, arguments);
+    } else if (group == BANK) {
+      return teller.run(operation, group, arguments);
     }
     RaftNode<?, ?> node = group == INVOICES ? database : structures.node();
     return switch (operation) {

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.quorate.Entry;
 import io.quorate.StateMachine;
 import io.quorate.StatePosition;
+import io.quorate.model.Bytes;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -25,16 +26,20 @@ import java.util.stream.Stream;
  *   commit                ends the batch, and prints the digest and the tables
  *   restart, restore      also opens the database again, or restores a snapshot of it
  *   new                   begins with an empty database
+ *   new-of-preview-9      does so under the rules of preview 9
  * </pre>
  */
 public final class SqlConsole {
+  private static final Bytes SECRET = Bytes.utf8("0123456789abcdef".repeat(2));
+
   private final Path directory;
+  private Bytes secret = SECRET;
   private SqlDatabase db;
   private long index;
 
   private SqlConsole(Path directory) throws IOException {
     this.directory = directory;
-    db = new SqlDatabase(directory);
+    db = new SqlDatabase(directory, secret);
   }
 
   /** Takes the directory of the database. */
@@ -68,7 +73,7 @@ public final class SqlConsole {
       case "commit" -> {}
       case "restart" -> {
         db.onClosed();
-        db = new SqlDatabase(directory);
+        db = new SqlDatabase(directory, secret);
       }
       case "restore" -> {
         ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
@@ -77,14 +82,15 @@ public final class SqlConsole {
         }
         db.restore(new ByteArrayInputStream(snapshot.toByteArray()), db.position());
       }
-      case "new" -> {
+      case "new", "new-of-preview-9" -> {
+        secret = how.equals("new") ? SECRET : Bytes.EMPTY;
         db.onClosed();
         try (Stream<Path> files = Files.walk(directory)) {
           for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
             Files.delete(file);
           }
         }
-        db = new SqlDatabase(directory);
+        db = new SqlDatabase(directory, secret);
         index = 0;
       }
       default -> throw new IllegalArgumentException(how);

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.Entry;
 import io.quorate.model.Bytes;
+import io.quorate.runtime.hook.StateMachineHooks;
 import io.quorate.sqlite.SqliteStateMachine;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -29,17 +30,13 @@ import org.jspecify.annotations.Nullable;
 final class SqlDatabase extends SqliteStateMachine<String, String> {
   private static final Pattern PARAMETER = Pattern.compile("\\?\\[([^]]*)]");
 
-  SqlDatabase(Path directory) throws IOException {
+  /** The driver of preview 10 gives this an empty result set in place of an update count. */
+  private static final Pattern ADDS_CHECK = Pattern.compile("ALTER TABLE \\w+ ADD \\w+ CHECK .*");
+
+  /** Opens a database with the secret of its log, which is empty under the rules of preview 9. */
+  SqlDatabase(Path directory, Bytes secret) throws IOException {
     super(directory);
-    try { // Today's code learns this from a log of preview 9, which itself has no such class.
-      Class.forName("io.quorate.runtime.hook.StateMachineHooks")
-          .getMethod("useRulesOfLog", Object.class, Bytes.class)
-          .invoke(null, this, Bytes.EMPTY);
-    } catch (ClassNotFoundException e) {
-      // This is preview 9.
-    } catch (ReflectiveOperationException e) {
-      throw new IOException(e);
-    }
+    StateMachineHooks.useRulesOfLog(this, secret);
   }
 
   @Override
@@ -49,7 +46,10 @@ final class SqlDatabase extends SqliteStateMachine<String, String> {
       boolean catches = statement.startsWith("try ");
       String[] words = statement.substring(catches ? "try ".length() : 0).split(" ", 2);
       try {
-        results.add(run(db, words[0], words[1]));
+        String result = String.valueOf(run(db, words[0], words[1]));
+        boolean isIgnored =
+            ADDS_CHECK.matcher(words[1]).matches() && result.matches("(\\d+ )?\\[]");
+        results.add(isIgnored ? "no rows" : result);
       } catch (SQLException e) {
         if (!catches) {
           throw e;

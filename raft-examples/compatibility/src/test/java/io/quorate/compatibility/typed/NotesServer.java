@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.compatibility.typed;
 
-import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
 import io.quorate.RaftServer;
 import io.quorate.compatibility.ledger.Console;
@@ -17,11 +16,6 @@ import java.util.TreeMap;
 
 /** A server of {@link Notes} that also adds notes all the time. */
 public final class NotesServer {
-  private static final RaftConfig CONFIG = LedgerServer.CONFIG.toBuilder()
-      .snapshots(
-          LedgerServer.CONFIG.snapshots().toBuilder().chunkBytes(16 << 10).build())
-      .build();
-
   private NotesServer() {}
 
   /**
@@ -38,7 +32,7 @@ public final class NotesServer {
     var builder = machine
         .nodeBuilder()
         .openAdministration(true)
-        .config(CONFIG)
+        .config(LedgerServer.LARGE_CHUNKS)
         .transport(Console.transport(self, voters.getOrDefault(self, "")))
         .dataDirectory(data);
     try (var node = (Files.exists(data) ? builder.restart() : builder.bootstrap(voters)).start()) {
@@ -51,7 +45,7 @@ public final class NotesServer {
       throws IOException {
     var machine = Notes.SERVICE.newStateMachine();
     var builder = server.node(group, machine, Notes.SERVICE.commandCodec());
-    var node = machine.configure(builder).config(CONFIG).start();
+    var node = machine.configure(builder).config(LedgerServer.LARGE_CHUNKS).start();
     return start(writer, group, machine.caller(node), node);
   }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.compatibility.bank;
+package io.quorate.compatibility.office;
 
 import io.quorate.Entry;
 import io.quorate.sqlite.SqliteStateMachine;
