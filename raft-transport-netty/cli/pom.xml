@@ -104,7 +104,7 @@
               <goal>test</goal>
             </goals>
             <configuration>
-              <test>BundledNoticesIT,PackagedServerIT,ScriptIT</test>
+              <test>BundledNoticesIT,PackagedServerIT,ScriptIT,ServerCacheIT</test>
             </configuration>
           </execution>
         </executions>
@@ -174,6 +174,27 @@
                   <file>${project.basedir}/src/main/notices/THIRD-PARTY-NOTICES.txt</file>
                 </transformer>
               </transformers>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>upgrade-picocli</id>
+            <phase>package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>src/build/UpgradePicocli.java</argument>
+                <argument>${project.build.directory}/quorate.jar</argument>
+              </arguments>
             </configuration>
           </execution>
         </executions>
