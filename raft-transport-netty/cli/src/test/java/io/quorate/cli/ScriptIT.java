@@ -22,6 +22,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the script {@code quorate}, which must behave alike with and without a class archive. */
@@ -66,6 +67,9 @@ class ScriptIT {
     run(cache.toString());
     Await.until(() -> find("building").isEmpty());
     assertThat(run(cache.toString())).isTrue();
+    assertThat(directory.resolve("classes.log"))
+        .content()
+        .contains(" picocli.CommandLine source: shared objects file");
     assertThat(run("")).isFalse();
 
     Files.setPosixFilePermissions(cache, PosixFilePermissions.fromString("rwxrwxrwx"));
@@ -80,19 +84,31 @@ class ScriptIT {
     assertThat(run(cache.toString())).isFalse();
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"query", "server"})
-  void anOptionThatDoesNotFitTheArchiveChangesNoOutput(String name) throws Exception {
+  @Test
+  void anOptionThatChangesTheModulesGetsAnArchiveThatFits() throws Exception {
     String cache = directory.resolve("the cache").toString();
-    run(cache, name, "-Xmx128m");
-    run(cache, name, "-Xmx128m");
+    String option = "--add-opens=java.base/java.lang=ALL-UNNAMED";
+    run(cache, "query", option);
+    run(cache, "query", option);
     Await.until(() -> find("building").isEmpty());
-    assertThat(run(cache, name, "-Xmx128m")).isTrue();
+    assertThat(run(cache, "query", option)).isTrue();
+    assertThat(run(cache, "query", option + " -XX:-UseCompressedOops")).isFalse();
+    Await.until(() -> find("building").isEmpty());
+  }
 
-    boolean keepsArchive = run(cache, name, "--add-opens=java.base/java.lang=ALL-UNNAMED");
-    assertThat(keepsArchive)
-        .isEqualTo(name.equals("server") || Runtime.version().feature() < 24);
-    Await.until(() -> find("building").isEmpty());
+  @ParameterizedTest
+  @CsvSource({"1.8.0_402-b06, 1", "17.0.20+8, 1", "24+36, 1", "25+36, 0", "100.0.1+1, 0"})
+  void refusesAJavaThatIsTooOld(String version, int exitCode) throws Exception {
+    String java = "[ $1 != -fullversion ] || echo 'openjdk full version \"" + version + "\"' >&2";
+    String output = ChildProcess.run(withJava(java, "\"$0\" --help; echo $?"), Await.LIMIT);
+    assertThat(output.strip()).endsWith("" + exitCode);
+    assertThat(output.contains(version + "\", which is too old. Install Java 25 or later"))
+        .isEqualTo(exitCode == 1);
+  }
+
+  @Test
+  void acceptsTheGarbageCollectorOfTheUser() throws Exception {
+    assertThat(run("", "status", "-XX:+UseParallelGC")).isFalse();
   }
 
   @Test
@@ -112,6 +128,7 @@ class ScriptIT {
   void worksIfTheCacheCannotBeCreated() throws Exception {
     Path file = Files.createFile(directory.resolve("file"));
     assertThat(run(file.resolve("cache").toString())).isFalse();
+    assertThat(run(file.resolve("cache").toString(), "server", "-Xmx128m")).isFalse();
   }
 
   @Test
@@ -206,7 +223,7 @@ class ScriptIT {
   private ProcessBuilder withJava(String java, String caller, String... arguments)
       throws IOException {
     // The utility env would take this path for a variable.
-    Path home = Files.createDirectories(directory.resolve("java=17/bin")).getParent();
+    Path home = Files.createDirectories(directory.resolve("java=25/bin")).getParent();
     Files.writeString(home.resolve("bin/java"), "#!/bin/sh\n" + java);
     Files.setPosixFilePermissions(home.resolve("bin/java"), PRIVATE);
     String script = Path.of("target/quorate").toAbsolutePath().toString();

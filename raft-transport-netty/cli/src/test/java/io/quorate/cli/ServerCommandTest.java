@@ -66,6 +66,7 @@ class ServerCommandTest {
       --set=maxMapBytes=-1              | 2 | maxMapBytes
       --set=maxWaiters=3000000000       | 2 | maxWaiters:
       --dev                             | 2 | either
+      --train                           | 2 | no other argument
       """)
   void aWrongSettingGivesOneLineAndWritesNothing(String options, int code, String cause)
       throws IOException {

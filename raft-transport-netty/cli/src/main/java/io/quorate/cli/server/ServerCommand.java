@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -53,11 +54,24 @@ public final class ServerCommand implements Callable<Integer> {
           + " authentication. Default: no HTTP.")
   private @Nullable String http;
 
+  @Option(
+      names = "--train",
+      description = "Run a temporary cluster on free ports of loopback for some seconds, and exit."
+          + " This is the training run for Java's AOT cache.")
+  private boolean isTraining;
+
   @Spec
   private CommandSpec spec;
 
   @Override
-  public Integer call() throws IOException {
+  public Integer call() throws IOException, InterruptedException, TimeoutException {
+    if (isTraining) {
+      if (spec.commandLine().getParseResult().matchedArgs().size() > 1) {
+        throw new UsageException("--train takes no other argument");
+      }
+      TrainingRun.run();
+      return 0;
+    }
     if (isForDevelopment == (file != null)) {
       throw new UsageException("give either a FILE with the settings, or --dev");
     }
