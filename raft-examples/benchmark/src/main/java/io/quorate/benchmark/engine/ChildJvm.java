@@ -3,6 +3,7 @@ package io.quorate.benchmark.engine;
 
 import java.io.IOException;
 import java.io.Serializable;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,10 +44,7 @@ public final class ChildJvm<H> implements AutoCloseable {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(jvmOptions);
-    if (Runtime.version().feature() >= 24) {
-      // Without this option JDK 24 prints a warning. JDK 17 does not know the option.
-      command.add("--enable-native-access=ALL-UNNAMED");
-    }
+    command.add("--enable-native-access=ALL-UNNAMED");
     command.addAll(List.of("-cp", classPath, ChildMain.class.getName()));
     this.name = name;
     this.process = new ProcessBuilder(command)
@@ -86,6 +84,15 @@ public final class ChildJvm<H> implements AutoCloseable {
       ChildMain.write(process.getOutputStream(), request);
     } catch (IOException e) {
       throw new IllegalStateException("cannot send a request to " + name, e);
+    }
+  }
+
+  /** Lets the child end once it has created its object, and throws its output if it fails. */
+  public void finish() throws IOException {
+    process.getOutputStream().close();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    if (process.onExit().join().exitValue() != 0) {
+      throw new IOException(name + " has failed: " + output);
     }
   }
 

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A server with the default settings. Its groups beyond the first four are idle. */
 final class Embedded implements Access {
+  private final RaftServer server;
   private final List<RaftNode<?, ?>> nodes = new ArrayList<>();
   private final RaftNode<TypedCommand<Catalog, ?>, Bytes> typed;
   private final Caller<Catalog> catalog;
@@ -37,7 +38,7 @@ final class Embedded implements Access {
   private @Nullable RaftNode<Bytes, Long> binary;
 
   Embedded(List<String> addresses, int number, Path directory, int groups) throws IOException {
-    RaftServer server = RaftServer.builder()
+    server = RaftServer.builder()
         .transport(NettyTransport.builder(CLUSTER, id(number))
             .listen(addresses.get(number))
             .build())
@@ -105,6 +106,16 @@ final class Embedded implements Access {
       var unused = Processes.retry(() -> node.transferLeadership(node.id()).join());
     }
     return true;
+  }
+
+  /** Takes a snapshot of each group. */
+  void snapshot() {
+    nodes.forEach(node -> node.snapshot().join());
+  }
+
+  void stop() {
+    structures.close();
+    server.close();
   }
 
   @Override

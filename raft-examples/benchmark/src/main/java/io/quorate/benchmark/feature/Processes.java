@@ -47,6 +47,12 @@ final class Processes implements AutoCloseable {
 
   /** Starts a JVM, and does not wait for it. */
   <H> ChildJvm<H> jvm(String name, String classPath, ChildJvm.Start<H> start) throws IOException {
+    return jvm(name, classPath, List.of(), start);
+  }
+
+  /** Starts a JVM with further options, and does not wait for it. */
+  <H> ChildJvm<H> jvm(String name, String classPath, List<String> further, ChildJvm.Start<H> start)
+      throws IOException {
     List<String> options = new ArrayList<>(List.of(
         "-Xmx2g",
         "-XX:+UseG1GC",
@@ -55,6 +61,7 @@ final class Processes implements AutoCloseable {
         // ZooKeeper's leader would report each follower that the benchmark stops as an error.
         "-Dorg.slf4j.simpleLogger.log.org.apache.zookeeper.server.quorum.LearnerHandler=off",
         "-Dorg.slf4j.simpleLogger.defaultLogLevel=error"));
+    options.addAll(further);
     options.addAll(jvmOptions);
     List<ChildJvm<H>> started = new ArrayList<>();
     workspace.start(() -> {

@@ -39,7 +39,7 @@ final class QuorateCluster {
     classPath = (build.isEmpty() ? "" : build + File.pathSeparator) + ChildJvm.CLASS_PATH;
     directory = processes.newDirectory();
     for (int server = 0; server < addresses.size(); server++) {
-      servers.add(start(server));
+      servers.add(start(server, List.of()));
     }
     List<String> all = addresses;
     client = processes.jvm("a client", classPath, () -> new Remote(all));
@@ -53,12 +53,12 @@ final class QuorateCluster {
         .toList();
   }
 
-  private ChildJvm<Access> start(int server) throws IOException {
+  private ChildJvm<Access> start(int server, List<String> options) throws IOException {
     List<String> all = addresses;
     String home = directory(server).toString();
     int count = groups;
     return processes.jvm(
-        "a server", classPath, () -> new Embedded(all, server, Path.of(home), count));
+        "a server", classPath, options, () -> new Embedded(all, server, Path.of(home), count));
   }
 
   Path directory(int server) {
@@ -104,8 +104,8 @@ final class QuorateCluster {
   }
 
   /** Starts the killed server, and waits for its first linearizable read of the database. */
-  void startFollower() throws IOException {
-    servers.set(FOLLOWER, start(FOLLOWER));
+  void startFollower(List<String> jvmOptions) throws IOException {
+    servers.set(FOLLOWER, start(FOLLOWER, jvmOptions));
     awaitDatabase(servers.get(FOLLOWER));
   }
 

@@ -17,6 +17,7 @@ import java.util.Optional;
 
 /** A backup, a restore, a restart and a catch-up of a database, beside etcd and a plain copy. */
 final class RecoveryRow {
+  private static final int GROUPS = Access.SQL + 1;
   private static final int SMALL_MEBIBYTES = 10;
   private static final int ETCD_VALUES_IN_MEBIBYTE = 16;
 
@@ -24,6 +25,9 @@ final class RecoveryRow {
   private final Processes processes;
   private final List<QuorateCluster> clusters;
   private final Optional<EtcdCluster> etcd;
+
+  /** The options of a JVM that uses the AOT cache of this build. */
+  private final List<String> withCache;
 
   /** The directory of the backups that a restore reads. */
   private final Path backups;
@@ -33,8 +37,10 @@ final class RecoveryRow {
 
   private RecoveryRow(Setup setup) throws Exception {
     this.setup = setup;
+    setup.rounds().note("\"AOT cache\" is a server with that cache and compact object headers");
     processes = setup.processes();
-    clusters = setup.startQuorate(Access.SQL + 1);
+    withCache = TrainingRun.createCache(processes, GROUPS);
+    clusters = setup.startQuorate(GROUPS);
     etcd = EtcdCluster.start(processes, setup.rounds());
     backups = processes.newDirectory();
     target = processes.newDirectory().resolve("target");
@@ -108,13 +114,9 @@ final class RecoveryRow {
 
   private Map<String, Turn> startTurns(boolean isWiped) {
     Map<String, Turn> turns = new LinkedHashMap<>();
-    clusters.forEach(cluster -> turns.put("embedded" + cluster.suffix, slice -> {
-      cluster.killFollower();
-      if (isWiped) {
-        Directories.delete(cluster.directory(QuorateCluster.FOLLOWER));
-      }
-      return Rounds.secondsOf(cluster::startFollower);
-    }));
+    turns.put("AOT cache", starting(clusters.getFirst(), withCache, isWiped));
+    clusters.forEach(
+        cluster -> turns.put("no cache" + cluster.suffix, starting(cluster, List.of(), isWiped)));
     etcd.ifPresent(peer -> turns.put("etcd", slice -> {
       peer.killFollower();
       if (isWiped) {
@@ -123,6 +125,16 @@ final class RecoveryRow {
       return Rounds.secondsOf(peer::startFollower);
     }));
     return turns;
+  }
+
+  private static Turn starting(QuorateCluster cluster, List<String> jvmOptions, boolean isWiped) {
+    return _ -> {
+      cluster.killFollower();
+      if (isWiped) {
+        Directories.delete(cluster.directory(QuorateCluster.FOLLOWER));
+      }
+      return Rounds.secondsOf(() -> cluster.startFollower(jvmOptions));
+    };
   }
 
   private Map<String, Turn> withCopy(Map<String, Turn> turns, Path source) {
