@@ -73,6 +73,8 @@ spec:
             - java
             - -XX:+ExitOnOutOfMemoryError
             - -XX:MaxRAMPercentage=50
+            - -XX:+UseCompactObjectHeaders
+            - -XX:AOTCache=/app/quorate.aot
             - -jar
             - /app/quorate.jar
           args:

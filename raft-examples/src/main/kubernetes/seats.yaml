@@ -70,6 +70,8 @@ spec:
             - java
             - -XX:+ExitOnOutOfMemoryError
             - -XX:MaxRAMPercentage=50
+            - -XX:+UseCompactObjectHeaders
+            - -XX:AOTCache=/app/seats.aot
             - -cp
             - /app/*
             - io.quorate.examples.seats.SeatServer

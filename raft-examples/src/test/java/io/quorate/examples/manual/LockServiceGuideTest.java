@@ -90,6 +90,15 @@ class LockServiceGuideTest {
         .isEqualTo("/app/quorate.jar");
   }
 
+  @Test
+  void theManifestUsesTheAotCacheOfTheImage() {
+    String cache =
+        find("RUN java -XX:\\+UseCompactObjectHeaders -XX:AOTCacheOutput=(\\S+)", GUIDE.file());
+    assertThat(GUIDE.file().resolveSibling("lock-service.yaml"))
+        .content()
+        .contains("- -XX:+UseCompactObjectHeaders", "- -XX:AOTCache=" + cache + "\n");
+  }
+
   private static String find(String regex, Path file) {
     return Page.groups(Pattern.compile(regex), Repository.read(file)).get(0);
   }

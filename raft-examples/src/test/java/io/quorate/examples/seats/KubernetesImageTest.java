@@ -3,12 +3,17 @@ package io.quorate.examples.seats;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fixtures.Await;
+import io.quorate.fixtures.ChildProcess;
+import io.quorate.fixtures.Jvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the image in {@code docs/operate/kubernetes.md} with the manifest. */
 class KubernetesImageTest {
@@ -17,6 +22,29 @@ class KubernetesImageTest {
     assertThat(Files.readString(Path.of("src/main/kubernetes/seats.yaml")))
         .contains("- -XX:+ExitOnOutOfMemoryError")
         .containsPattern("requests: \\{memory: (\\w+)}\\s+limits: \\{memory: \\1}");
+  }
+
+  @Test
+  void usesTheAotCacheOfTheImage() throws IOException {
+    assertThat(Files.readString(Path.of("../docs/operate/kubernetes.md")))
+        .contains("-XX:+UseCompactObjectHeaders -XX:AOTCacheOutput=/app/seats.aot")
+        .contains("-cp '/app/*' " + TrainingRun.class.getName());
+    assertThat(Files.readString(Path.of("src/main/kubernetes/seats.yaml")))
+        .contains("- -XX:+UseCompactObjectHeaders", "- -XX:AOTCache=/app/seats.aot", "- /app/*");
+  }
+
+  @Test
+  @Tag("slow")
+  void theTrainingRunEndsAndLeavesNoData(@TempDir Path tls, @TempDir Path temporary)
+      throws Exception {
+    Certificates certificates = new Certificates();
+    certificates.issue("n0", tls.resolve("n0"));
+    certificates.issue("n1", tls.resolve("n1"));
+    Jvm jvm = Jvm.quick("-Djava.io.tmpdir=" + temporary);
+
+    ChildProcess.run(jvm.running(TrainingRun.class, tls.toString()), Await.LIMIT);
+
+    assertThat(temporary).isEmptyDirectory();
   }
 
   @Test

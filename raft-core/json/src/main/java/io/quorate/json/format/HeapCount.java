@@ -24,6 +24,10 @@ public final class HeapCount {
   /** A larger heap has no compressed references. */
   private static final int REFERENCE = MAX_BYTES < 32L << 30 ? 4 : 8;
 
+  /**
+   * Compact object headers have 8 bytes. All sizes here assume the usual ones, so that the estimate
+   * is then up to a quarter too high, which only asks for more headroom.
+   */
   private static final int HEADER = 12;
 
   /** A shell with its store. */
