@@ -52,12 +52,6 @@
       <artifactId>rocksdbjni</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>org.ow2.asm</groupId>
-      <artifactId>asm</artifactId>
-      <version>9.11.1</version>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>

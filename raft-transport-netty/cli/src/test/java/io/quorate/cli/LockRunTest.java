@@ -468,7 +468,7 @@ class LockRunTest {
   }
 
   private static ProcessBuilder process(List<String> words) {
-    // The jar's manifest allows native access. Without that, newer JDKs print a warning.
+    // The jar's manifest allows native access. Without that, the transport would use NIO.
     return Jvm.quick("-Xmx128m", "--enable-native-access=ALL-UNNAMED")
         .running(Quorate.class, words.toArray());
   }
