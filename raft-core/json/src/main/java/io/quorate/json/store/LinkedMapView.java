@@ -78,12 +78,29 @@ final class LinkedMapView<K, V> extends MapView<K, V> {
 
     @Override
     public Entry<K, V> firstEntry() {
-      return entrySet().iterator().next();
+      return new End<>(entrySet().iterator().next());
     }
 
     @Override
     public Entry<K, V> lastEntry() {
       return reversed().firstEntry();
+    }
+  }
+
+  /** A copy of an entry that writes through. Logs rely on it not showing later changes. */
+  @SuppressWarnings("serial")
+  private static final class End<K, V> extends SimpleEntry<K, V> {
+    private final Entry<K, V> live;
+
+    End(Entry<K, V> live) {
+      super(live);
+      this.live = live;
+    }
+
+    @Override
+    public V setValue(V value) {
+      super.setValue(value);
+      return live.setValue(value);
     }
   }
 

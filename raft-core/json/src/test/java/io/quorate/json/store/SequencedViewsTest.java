@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -63,6 +64,21 @@ class SequencedViewsTest {
       store.commit();
       assertThat(seen).as("call %d", call).isEqualTo(new Call(seed).on(plain));
     }
+  }
+
+  /** Logs of earlier releases rely on this, and {@code Map.Entry} leaves it open. */
+  @Test
+  void anEndOfTheEntriesKeepsTheValueThatItHadWhenItWasFetched() {
+    Store store = Store.empty(Kind.LINKED_MAP);
+    var map = (SequencedMap<String, Long>) store.newShell();
+    map.put("a", 1L);
+    map.put("b", 3L);
+    Map.Entry<String, Long> first = map.sequencedEntrySet().getFirst();
+    Map.Entry<String, Long> last = map.sequencedEntrySet().getLast();
+
+    map.replaceAll((_, value) -> value + 5);
+
+    assertThat(List.of(first, last)).containsExactly(Map.entry("a", 1L), Map.entry("b", 3L));
   }
 
   /** One method on one view, both chosen by a seed. */
