@@ -805,6 +805,15 @@
     </profile>
 
     <profile>
+      <!-- The oldest supported libraries. The transport's profile of this name adds protobuf. -->
+      <id>oldest</id>
+      <properties>
+        <netty.version>4.2.0.Final</netty.version>
+        <spring-boot.version>4.0.0</spring-boot.version>
+      </properties>
+    </profile>
+
+    <profile>
       <id>coverage</id>
       <build>
         <plugins>

@@ -193,5 +193,26 @@
         </dependency>
       </dependencies>
     </profile>
+    <profile>
+      <!-- The oldest protobuf-java has no module name, so only the tests get it, on the class path. -->
+      <id>oldest</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <useModulePath>false</useModulePath>
+              <argLine>${test.compiler} ${test.jvm} --enable-native-access=ALL-UNNAMED</argLine>
+              <classpathDependencyExcludes>com.google.protobuf:protobuf-java</classpathDependencyExcludes>
+              <additionalClasspathElements>${oldest.protobuf.jar}</additionalClasspathElements>
+              <systemPropertyVariables>
+                <expected.protobuf>${protoc.version}</expected.protobuf>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 </project>

@@ -109,8 +109,11 @@ class JobLifecycleTest {
     Jobs cancelled = application.getBean("cancelled", Jobs.class);
     Jobs destroyed = application.getBean("destroyed", Jobs.class);
     var spring = application.getBean(ScheduledAnnotationBeanPostProcessor.class);
-    // Spring files the tasks of a bean under the bean behind its proxy.
-    spring.postProcessBeforeDestruction(AopProxyUtils.getSingletonTarget(cancelled), "cancelled");
+    // Boot 4.0.0 files the tasks of a bean under its proxy, and 4.2 under the bean behind it.
+    Object filed = spring.requiresDestruction(cancelled)
+        ? cancelled
+        : AopProxyUtils.getSingletonTarget(cancelled);
+    spring.postProcessBeforeDestruction(filed, "cancelled");
     ((DefaultListableBeanFactory) application.getBeanFactory()).destroySingleton("destroyed");
     assertThat(spring.getScheduledTasks()).hasSize(3);
 
