@@ -24,9 +24,7 @@ void main(String[] arguments) throws IOException {
             ClassHierarchyResolver.ofResourceParsing(classes)));
     for (ZipEntry entry : Collections.list(source.entries())) {
       byte[] bytes = source.getInputStream(entry).readAllBytes();
-      ZipEntry copy = new ZipEntry(entry.getName());
-      copy.setTimeLocal(entry.getTimeLocal());
-      target.putNextEntry(copy);
+      target.putNextEntry(entry); // The stream computes the sizes and the checksum again.
       target.write(entry.getName().matches("picocli/.*\\.class") ? upgrade(format, bytes) : bytes);
     }
   }
