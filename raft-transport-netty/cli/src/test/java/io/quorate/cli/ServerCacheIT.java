@@ -171,6 +171,22 @@ class ServerCacheIT {
   }
 
   @Test
+  void aCgroupWithLittleMemoryGetsNoTrainingRun() throws Exception {
+    Path cat = Files.writeString(
+        javaHome.resolve("bin/cat"),
+        "#!/bin/sh\ncase $1 in */memory.max) echo 300000000 ;; *) exec /bin/cat \"$@\" ;; esac");
+    Files.setPosixFilePermissions(cat, PosixFilePermissions.fromString("rwx------"));
+    ProcessBuilder command = server("", "started");
+    command.environment().put("PATH", cat.getParent() + ":" + System.getenv("PATH"));
+    servers.add(ChildProcess.start(command, directory.resolve("output")));
+
+    Path calls = directory.resolve("calls");
+    Await.until(() -> Files.exists(calls) && Files.readString(calls).contains("server started"));
+    Await.until(() -> processes().isEmpty());
+    assertThat(calls).content().doesNotContain("AOTMode");
+  }
+
+  @Test
   void aKilledServerEndsItsTrainingRun() throws Exception {
     Files.createFile(directory.resolve("hold"));
     Path folder = cached("");
