@@ -32,6 +32,6 @@ public record Query<Q, A>(String name, Codec<Q> question, Codec<A> answer) {
   /** Returns a query without an argument. */
   @SuppressWarnings("NullAway") // Void has no other value.
   public static <A> Query<Void, A> of(String name, Codec<A> answer) {
-    return new Query<>(name, Codec.of(nothing -> Bytes.EMPTY, bytes -> null), answer);
+    return new Query<>(name, Codec.of(_ -> Bytes.EMPTY, bytes -> null), answer);
   }
 }

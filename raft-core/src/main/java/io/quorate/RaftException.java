@@ -107,7 +107,7 @@ public abstract sealed class RaftException extends RuntimeException implements C
       System.arraycopy(caller, 0, both, kept, caller.length);
       own.setStackTrace(both);
       return own;
-    } catch (CloneNotSupportedException | OutOfMemoryError e) {
+    } catch (CloneNotSupportedException | OutOfMemoryError _) {
       return failure;
     }
   }

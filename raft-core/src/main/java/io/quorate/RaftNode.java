@@ -699,7 +699,7 @@ public interface RaftNode<C, R> extends AutoCloseable {
 
     /** Lets remote clients run a query without an argument. */
     public <A> Builder<C, R> query(Query<Void, A> query, Supplier<A> answer) {
-      return query(query, nothing -> answer.get());
+      return query(query, _ -> answer.get());
     }
 
     /** Lets remote clients wait for a condition; see {@link RaftNode#readWhen}. */
@@ -809,7 +809,7 @@ public interface RaftNode<C, R> extends AutoCloseable {
      */
     public Builder<C, R> attribute(String name, String value) {
       attributes.put(requireNonNull(name, "name"), requireNonNull(value, "value"));
-      Member unused = Member.UNKNOWN.withAttributes(attributes);
+      var _ = Member.UNKNOWN.withAttributes(attributes);
       return this;
     }
 

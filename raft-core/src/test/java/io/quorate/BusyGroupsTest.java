@@ -63,7 +63,7 @@ class BusyGroupsTest {
     List<CompletableFuture<?>> last = new ArrayList<>();
     for (RaftNode<Long, Long> node : nodes) {
       for (int i = 1; i < commands; i++) {
-        CompletableFuture<?> unused = node.propose(millis, Duration.ofHours(1));
+        var _ = node.propose(millis, Duration.ofHours(1));
       }
       last.add(node.propose(millis, Duration.ofHours(1)));
     }

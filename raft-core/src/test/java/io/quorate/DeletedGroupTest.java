@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.model.NodeId;
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -76,7 +75,7 @@ class DeletedGroupTest {
     for (int round = 0; round < 5; round++) {
       change(nodes, change -> change.remove(A));
       for (int i = 0; i < 100; i++) {
-        CompletableFuture<?> unused = leader(others).propose(1L);
+        var _ = leader(others).propose(1L);
       }
       servers.get(A).delete(GROUP);
       assertThat(servers.get(A).groups()).isEmpty();

@@ -93,7 +93,7 @@ class RaftServerTest {
             .start());
       }
       try {
-        CompletableFuture<?> unused = Steady.elect(hanging).propose(1L);
+        var _ = Steady.elect(hanging).propose(1L);
         assertThat(propose(sums, 5L)).isEqualTo(6);
         assertThat(leader(sums).read(() -> 7).get()).isEqualTo(7);
         leader(sums).snapshot().get();

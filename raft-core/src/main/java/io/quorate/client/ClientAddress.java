@@ -23,7 +23,7 @@ public final class ClientAddress {
     more.putIfAbsent(ATTRIBUTE, address);
     try {
       return Member.UNKNOWN.withAttributes(more).attributes();
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return attributes;
     }
   }

@@ -35,7 +35,7 @@ public final class BackgroundSync implements AutoCloseable {
       Thread thread = new Thread(task, "quorate-snapshot-sync");
       thread.setDaemon(true);
       thread.start();
-    } catch (OutOfMemoryError e) {
+    } catch (OutOfMemoryError _) {
       // A process at its limit of threads still needs snapshots to compact its log.
       task.run();
     }

@@ -63,7 +63,7 @@ public final class MemoryRetry {
     while (true) {
       try {
         return step.apply(a, b);
-      } catch (OutOfMemoryError e) {
+      } catch (OutOfMemoryError _) {
         LockSupport.parkNanos(PAUSE_NANOS);
       }
     }

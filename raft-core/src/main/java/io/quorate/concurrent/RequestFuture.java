@@ -80,7 +80,7 @@ public class RequestFuture<T> extends CompletableFuture<T> {
       try {
         completeExceptionally(failure);
         return;
-      } catch (OutOfMemoryError e) {
+      } catch (OutOfMemoryError _) {
         awaitMemory();
       }
     }

@@ -100,7 +100,7 @@ public final class Waits {
       // completes would run the other callbacks here. anyOf has neither fault.
       CompletableFuture<Boolean> left = new CompletableFuture<>();
       try {
-        CompletableFuture<?> unused = CompletableFuture.anyOf(future, left).handle(this);
+        var _ = CompletableFuture.anyOf(future, left).handle(this);
         blockInPool();
       } finally {
         left.complete(true);
@@ -111,7 +111,7 @@ public final class Waits {
     private void blockInPool() {
       try {
         ForkJoinPool.managedBlock(this);
-      } catch (RejectedExecutionException | OutOfMemoryError | InterruptedException e) {
+      } catch (RejectedExecutionException | OutOfMemoryError | InterruptedException _) {
         // The pool has reached its limit, cannot start a thread, or is stopping.
         block();
       }
@@ -132,9 +132,8 @@ public final class Waits {
     public boolean block() {
       while (!isReleasable()) {
         try {
-          boolean unused =
-              latch.await(Math.min(remainingNanos(), LOOK_NANOS), TimeUnit.NANOSECONDS);
-        } catch (InterruptedException e) {
+          var _ = latch.await(Math.min(remainingNanos(), LOOK_NANOS), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException _) {
           isInterrupted = true;
         }
       }

@@ -27,7 +27,7 @@ public final class WriteBarrier {
   public <T> CompletableFuture<T> track(CompletableFuture<T> write) {
     if (!write.isDone()) {
       Batch batch = add();
-      CompletableFuture<?> unused = write.whenComplete((result, failure) -> onEnded(batch));
+      CompletableFuture<?> _ = write.whenComplete((result, failure) -> onEnded(batch));
     }
     return write;
   }

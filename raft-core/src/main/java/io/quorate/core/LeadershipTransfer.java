@@ -174,7 +174,7 @@ final class LeadershipTransfer {
    * not answered for three heartbeats may have stopped.
    */
   static @Nullable NodeId best(NodeState state, Leader leader) {
-    return best(state, leader, any -> true);
+    return best(state, leader, _ -> true);
   }
 
   /** Returns the best voter among the suitable ones. */

@@ -73,7 +73,7 @@ public final class DirectoryCheck {
     try {
       return found.layout() == DiskLayout.DATA_DIRECTORY
           && OwnerFile.read(found.path()).equals(self);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }
@@ -113,7 +113,7 @@ public final class DirectoryCheck {
   private static boolean isSame(Path one, Path other) {
     try {
       return Files.isSameFile(one, other);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }

@@ -145,7 +145,7 @@ public final class PackedDirectory {
       if (in.readInt() != checksum || in.read() >= 0) {
         throw damaged("it does not match its checksum");
       }
-    } catch (EOFException e) {
+    } catch (EOFException _) {
       throw damaged("it ends too early");
     }
     for (Path directory : directories) {

@@ -85,7 +85,7 @@ public final class EndpointConnections implements AutoCloseable {
     while (!listener.isClosed()) {
       try {
         accept(listener.accept());
-      } catch (Throwable e) {
+      } catch (Throwable _) {
         // The endpoint is closed, or the process has no file or memory left.
         LockSupport.parkNanos(PAUSE_NANOS);
       }
@@ -105,10 +105,10 @@ public final class EndpointConnections implements AutoCloseable {
     }
     try {
       threads.execute(task);
-    } catch (RejectedExecutionException e) {
+    } catch (RejectedExecutionException _) {
       // The endpoint is closed.
       end(connection);
-    } catch (OutOfMemoryError e) {
+    } catch (OutOfMemoryError _) {
       reserve.execute(task);
     }
   }
@@ -117,7 +117,7 @@ public final class EndpointConnections implements AutoCloseable {
     try {
       connection.setSoTimeout((int) MAX_SILENCE.toMillis());
       connection.getOutputStream().write(answer.apply(firstLine(connection.getInputStream())));
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The caller has gone, was too slow, or has sent something else.
     } finally {
       end(connection);
@@ -147,7 +147,7 @@ public final class EndpointConnections implements AutoCloseable {
     }
     try {
       connection.close();
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The caller has gone.
     }
   }
@@ -164,7 +164,7 @@ public final class EndpointConnections implements AutoCloseable {
           connection.close();
         }
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // Nobody uses the connections any more.
     }
   }

@@ -24,7 +24,7 @@ final class CleanerThread implements Executor {
   public void execute(Runnable read) {
     try {
       pool.execute(read);
-    } catch (RejectedExecutionException | OutOfMemoryError e) {
+    } catch (RejectedExecutionException | OutOfMemoryError _) {
       pool.remove(read);
       read.run();
     }

@@ -333,7 +333,7 @@ public final class SegmentLog implements LogStorage {
   public boolean hasRoom() {
     try {
       return segments.hasRoom();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false; // The disk was full, and the next call asks again.
     }
   }
@@ -374,7 +374,7 @@ public final class SegmentLog implements LogStorage {
   private long marginBytes() {
     try {
       return segments.diskSpace().marginBytes();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return 0; // Nobody knows. A write will say whether the disk still works.
     }
   }
@@ -432,7 +432,7 @@ public final class SegmentLog implements LogStorage {
         thread.stop(timeout);
       }
       return writing.tryLock(timeout.toNanos(), TimeUnit.NANOSECONDS);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("the thread was interrupted while it closed the log");
     }

@@ -59,7 +59,7 @@ final class MemoryLink {
     if (waitingMessages.getAndIncrement() == 0) {
       try {
         deliverer.execute(delivery);
-      } catch (RejectedExecutionException e) {
+      } catch (RejectedExecutionException _) {
         dropWaiting();
       }
     }

@@ -176,6 +176,6 @@ public final class MemorySnapshotDisk {
   }
 
   private Snapshots snapshots(GroupId group) {
-    return groups.computeIfAbsent(group, any -> new Snapshots());
+    return groups.computeIfAbsent(group, _ -> new Snapshots());
   }
 }

@@ -74,9 +74,9 @@ public final class Parse {
     Duration duration;
     try {
       duration = Duration.ofNanos(Duration.parse(text).toNanos());
-    } catch (DateTimeParseException e) {
+    } catch (DateTimeParseException _) {
       throw notA("duration such as 30s or PT30S", text);
-    } catch (ArithmeticException e) {
+    } catch (ArithmeticException _) {
       throw mistake(text, "is too large");
     }
     if (duration.isNegative()) {

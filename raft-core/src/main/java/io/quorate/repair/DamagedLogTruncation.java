@@ -153,7 +153,7 @@ public final class DamagedLogTruncation {
   private List<LogEntry> readable(GroupId group, long from, long through) {
     try {
       return damaged.entries(group, from, through, PART_BYTES);
-    } catch (IOException e) {
+    } catch (IOException _) {
       try {
         return damaged.entries(group, from, from, PART_BYTES);
       } catch (IOException damage) {

@@ -34,7 +34,7 @@ final class CommandDrain {
     if (drain == null) {
       drain = begun;
     } else {
-      CompletableFuture<Void> unused = drain.drained.thenRun(() -> begun.drained.complete(null));
+      CompletableFuture<Void> _ = drain.drained.thenRun(() -> begun.drained.complete(null));
     }
   }
 

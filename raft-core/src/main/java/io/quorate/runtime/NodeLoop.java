@@ -30,7 +30,7 @@ final class NodeLoop<C, R> implements Workers.Handler<LoopTask> {
 
   static {
     // A stop needs these classes. Without memory, their initialization would fail for good.
-    List<Object> unused = List.of(
+    var _ = List.of(
         StopReason.CLOSED, Refusal.STOPPED, OutcomeUnknownException.ofRepeat(), Printable.line(""));
   }
 

@@ -256,7 +256,7 @@ final class NodeResources {
     try {
       workers.runAside(once);
       await(failed, workers.nanoTime() + CALLBACK_NANOS);
-    } catch (OutOfMemoryError e) {
+    } catch (OutOfMemoryError _) {
       // There is no further thread, but the futures must complete.
     }
     once.run();

@@ -33,8 +33,7 @@ final class ServerNodes {
   /** Removes a node that is being closed. Keeps its resources until they have ended. */
   void remove(GroupId group, NodeResources resources) {
     closing.put(group, resources);
-    CompletableFuture<Void> unused =
-        resources.ended().thenRun(() -> closing.remove(group, resources));
+    CompletableFuture<Void> _ = resources.ended().thenRun(() -> closing.remove(group, resources));
     synchronized (ended) {
       NodeRuntime<?, ?> node = running.remove(group);
       if (node != null) {

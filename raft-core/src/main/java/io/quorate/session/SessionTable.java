@@ -98,7 +98,7 @@ public final class SessionTable {
     SessionOpening opening;
     try {
       opening = SessionOpening.fromBytes(entry.payload());
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return; // No release writes such an entry. All servers must skip it.
     }
     SessionLimits limits = opening.limits();

@@ -37,7 +37,7 @@ final class ReadChannels {
         return bytes.array();
       } catch (ClosedByInterruptException e) {
         throw e;
-      } catch (ClosedChannelException e) {
+      } catch (ClosedChannelException _) {
         // The file was closed by an interrupt of another reader, to limit the number of open files,
         // for its replacement, or together with the snapshot or the store. The next attempt opens
         // the file again, or fails if it does not exist.

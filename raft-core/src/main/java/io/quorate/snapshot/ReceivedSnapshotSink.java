@@ -55,7 +55,7 @@ final class ReceivedSnapshotSink extends DraftSink {
   private static boolean hasHeader(FileChannel channel, SnapshotHeader header) {
     try {
       return channel.size() > 0 && SnapshotHeader.read(channel).equals(header);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }

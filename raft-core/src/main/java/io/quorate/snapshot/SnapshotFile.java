@@ -42,7 +42,7 @@ public final class SnapshotFile {
     for (Path path : DirectoryScan.named(directory, FileNames::isPublished)) {
       SnapshotFile file = new SnapshotFile(path);
       groups
-          .computeIfAbsent(new GroupId(file.number(0)), any -> new ArrayList<>())
+          .computeIfAbsent(new GroupId(file.number(0)), _ -> new ArrayList<>())
           .add(file);
     }
     Comparator<SnapshotFile> byIndex = Comparator.comparingLong(file -> file.number(1));

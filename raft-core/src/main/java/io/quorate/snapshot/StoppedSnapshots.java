@@ -64,7 +64,7 @@ public final class StoppedSnapshots implements AutoCloseable {
             header.snapshot().metadata(),
             (one, other) ->
                 other.lastIncluded().index() > one.lastIncluded().index() ? other : one);
-      } catch (IOException e) {
+      } catch (IOException _) {
         // The method verify finds the damage again.
       }
     }

@@ -142,7 +142,7 @@ final class DirectoryLock implements AutoCloseable {
   private static String lineInLocked(RandomAccessFile opened) {
     try {
       return lineIn(opened);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return ""; // The holder is rewriting the file, or the system's lock forbids reading.
     }
   }
@@ -164,7 +164,7 @@ final class DirectoryLock implements AutoCloseable {
       return Files.getAttribute(realDirectory, ATTRIBUTE) instanceof byte[] line
           ? new String(line, StandardCharsets.UTF_8)
           : "";
-    } catch (IOException | UnsupportedOperationException | IllegalArgumentException e) {
+    } catch (IOException | UnsupportedOperationException | IllegalArgumentException _) {
       return "";
     }
   }

@@ -63,7 +63,7 @@ final class LockHolder {
       return fields.length <= START_TICKS || (Long.parseLong(fields[FLAGS]) & PF_EXITING) != 0
           ? Optional.empty()
           : Optional.of(read(BOOT_ID).strip() + "+" + fields[START_TICKS]);
-    } catch (IOException | NumberFormatException e) {
+    } catch (IOException | NumberFormatException _) {
       return Optional.empty();
     }
   }

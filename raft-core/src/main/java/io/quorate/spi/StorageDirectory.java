@@ -53,7 +53,7 @@ public final class StorageDirectory implements AutoCloseable {
   public static StorageDirectory lockForReading(Path directory) throws IOException {
     try {
       return lock(directory, Access.INSPECT);
-    } catch (FileSystemException e) {
+    } catch (FileSystemException _) {
       return lock(directory, Access.READ);
     }
   }

@@ -34,7 +34,7 @@ public final class Failures {
     try {
       Objects.requireNonNull(failure.toString());
       return failure;
-    } catch (OutOfMemoryError e) {
+    } catch (OutOfMemoryError _) {
       return failure; // It is not broken, and its type tells whether a command may be applied.
     } catch (Throwable broken) {
       return new IllegalStateException(

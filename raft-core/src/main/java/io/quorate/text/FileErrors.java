@@ -137,9 +137,9 @@ public final class FileErrors {
   public static void requireAccess(Path directory) throws IOException {
     try {
       directory.getFileSystem().provider().checkAccess(directory.resolve("."));
-    } catch (AccessDeniedException e) {
+    } catch (AccessDeniedException _) {
       throw explain(directory, new AccessDeniedException(directory.toString()));
-    } catch (FileSystemException e) {
+    } catch (FileSystemException _) {
       // The caller knows whether the directory must exist.
     }
   }

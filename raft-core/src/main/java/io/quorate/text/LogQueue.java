@@ -97,7 +97,7 @@ public final class LogQueue {
         }
         IS_QUEUED.set(true);
         return true;
-      } catch (OutOfMemoryError e) {
+      } catch (OutOfMemoryError _) {
         Thread.onSpinWait();
       }
     }
@@ -192,7 +192,7 @@ public final class LogQueue {
       }
       try {
         TimeUnit.NANOSECONDS.timedWait(this, left);
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         isInterrupted = true;
       }
     }
@@ -208,7 +208,7 @@ public final class LogQueue {
         newThread(this::writeAll).start();
         hasWriter = true;
         hook = flushAtExit();
-      } catch (OutOfMemoryError e) {
+      } catch (OutOfMemoryError _) {
         nextStartAt = System.nanoTime() + SECOND;
       }
     }
@@ -231,7 +231,7 @@ public final class LogQueue {
           break;
         }
         write(line);
-      } catch (Throwable e) {
+      } catch (Throwable _) {
         // The logger fails, the heap is full, or somebody has interrupted this thread.
       }
     }
@@ -243,7 +243,7 @@ public final class LogQueue {
         Runtime.getRuntime().removeShutdownHook(hook);
       }
       hook = null;
-    } catch (IllegalStateException e) {
+    } catch (IllegalStateException _) {
       // The process is ending.
     }
   }
@@ -254,7 +254,7 @@ public final class LogQueue {
       Thread flush = newThread(this::awaitWritten);
       Runtime.getRuntime().addShutdownHook(flush);
       return flush;
-    } catch (RuntimeException | OutOfMemoryError e) {
+    } catch (RuntimeException | OutOfMemoryError _) {
       return null;
     }
   }

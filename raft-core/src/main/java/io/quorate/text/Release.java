@@ -27,7 +27,7 @@ public final class Release {
   private static String read() {
     try (InputStream in = Release.class.getResourceAsStream("release.txt")) {
       return in == null ? "unknown" : new String(in.readAllBytes(), UTF_8).strip();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return "unknown";
     }
   }

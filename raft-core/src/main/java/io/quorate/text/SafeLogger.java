@@ -152,7 +152,7 @@ public final class SafeLogger {
     String key = level + kind;
     LogRateLimit budget = budgets.computeIfAbsent(
         budgets.size() < MAX_KINDS || budgets.containsKey(key) ? key : "",
-        any -> new LogRateLimit(BURST, now));
+        _ -> new LogRateLimit(BURST, now));
     String end = budget.take(now);
     if (end != null) {
       write(output, level, format + end, arguments);

@@ -102,7 +102,7 @@ public record UserPathParser(Predicate<Path> isInUse, Consumer<String> warnings)
               && slash >= 0
               && !Path.of(text.substring(0, slash)).equals(path)
               && Files.isDirectory(Path.of(text.substring(0, slash))));
-    } catch (InvalidPathException e) {
+    } catch (InvalidPathException _) {
       return false;
     }
   }

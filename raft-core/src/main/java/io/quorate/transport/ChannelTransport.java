@@ -143,7 +143,7 @@ final class ChannelTransport implements Transport {
         throw new IllegalArgumentException("it goes from " + packet.from() + " to " + packet.to()
             + ". Check the names and addresses in the channel");
       }
-      Peer peer = peers.computeIfAbsent(from, any -> new Peer(clock.getAsLong()));
+      Peer peer = peers.computeIfAbsent(from, _ -> new Peer(clock.getAsLong()));
       List<Packet> answers = new ArrayList<>();
       synchronized (peer) {
         if (!isClosed.get()) {

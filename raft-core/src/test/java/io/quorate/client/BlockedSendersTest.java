@@ -123,7 +123,7 @@ class BlockedSendersTest {
 
     private void within(int longest, Runnable action) {
       events
-          .computeIfAbsent(millis + 1 + random.nextInt(longest), any -> new ArrayList<>())
+          .computeIfAbsent(millis + 1 + random.nextInt(longest), _ -> new ArrayList<>())
           .add(action);
     }
 
@@ -163,7 +163,7 @@ class BlockedSendersTest {
         return PredecessorField.missing(Outcome.OVERLOADED);
       }
       highest = Math.max(highest, attempt.sequence());
-      assertThat(applied.computeIfAbsent(call, any -> attempt))
+      assertThat(applied.computeIfAbsent(call, _ -> attempt))
           .as("seed %d", seed)
           .isEqualTo(attempt);
       return ClientResponse.of(Outcome.DONE, "");

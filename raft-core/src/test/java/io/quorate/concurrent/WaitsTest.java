@@ -78,7 +78,7 @@ class WaitsTest {
     AtomicReference<Thread> other = new AtomicReference<>();
     return CompletableFuture.supplyAsync(
         () -> {
-          CompletableFuture<?> unused = CompletableFuture.runAsync(
+          CompletableFuture<?> _ = CompletableFuture.runAsync(
               () -> {
                 other.set(Thread.currentThread());
                 future.complete(1);

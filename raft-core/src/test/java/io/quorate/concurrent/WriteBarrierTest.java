@@ -30,7 +30,7 @@ class WriteBarrierTest {
         waits.put(barrier.earlierWrites(), List.copyOf(open));
       } else if (!open.isEmpty()) {
         CompletableFuture<Void> write = open.remove(random.nextInt(open.size()));
-        boolean unused = random.nextBoolean() ? write.complete(null) : write.cancel(false);
+        var _ = random.nextBoolean() ? write.complete(null) : write.cancel(false);
       }
       waits.forEach((wait, earlier) -> {
         assertThat(wait.isDone()).isEqualTo(earlier.stream().allMatch(CompletableFuture::isDone));

@@ -174,7 +174,7 @@ class ArchitectureTest {
     CLASSES.edges().forEach((user, all) -> {
       if (user.startsWith("core.")) {
         all.forEach(used ->
-            uses.computeIfAbsent(packageOf(user), any -> new TreeSet<>()).add(packageOf(used)));
+            uses.computeIfAbsent(packageOf(user), _ -> new TreeSet<>()).add(packageOf(used)));
       }
     });
 

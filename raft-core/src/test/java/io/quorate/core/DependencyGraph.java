@@ -42,7 +42,7 @@ record DependencyGraph(Map<String, Set<String>> edges) {
     Matcher edge =
         Pattern.compile("(?m)^ +" + CLASS + " +-> (?:" + CLASS + ")?").matcher(output.toString());
     while (edge.find()) {
-      Set<String> used = edges.computeIfAbsent(edge.group(1), any -> new TreeSet<>());
+      Set<String> used = edges.computeIfAbsent(edge.group(1), _ -> new TreeSet<>());
       if (edge.group(2) != null) {
         used.add(edge.group(2));
       }

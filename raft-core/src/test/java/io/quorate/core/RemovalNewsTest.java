@@ -155,7 +155,7 @@ class RemovalNewsTest {
   @DisplayName("a server that gets no answers asks rarely")
   void noAnswers() {
     Server server = joiner(Server.options());
-    assertThat(IntStream.range(0, 24).filter(any -> !timeOut(server).isEmpty())).hasSize(10);
+    assertThat(IntStream.range(0, 24).filter(_ -> !timeOut(server).isEmpty())).hasSize(10);
   }
 
   @Test

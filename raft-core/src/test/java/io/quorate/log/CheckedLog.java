@@ -149,7 +149,7 @@ final class CheckedLog {
       try {
         steps.run(log);
         hasCrashed = false;
-      } catch (Crash e) {
+      } catch (Crash _) {
         // The recovery must find everything.
       }
       log.recover();

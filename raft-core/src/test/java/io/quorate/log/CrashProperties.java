@@ -74,7 +74,7 @@ class CrashProperties {
           if (random.nextInt(10) == 0) {
             restart(expected);
           }
-        } catch (IOException | Crash e) {
+        } catch (IOException | Crash _) {
           assertThatThrownBy(() -> storage.write(batch)).isInstanceOf(IOException.class);
           restart(next);
         }
@@ -127,7 +127,7 @@ class CrashProperties {
           opened.limitIndex(random.nextBoolean() ? 0 : Long.MAX_VALUE);
           opened.verify();
           return opened;
-        } catch (Crash e) {
+        } catch (Crash _) {
           if (random.nextBoolean()) {
             disk.losePower();
           }
@@ -138,7 +138,7 @@ class CrashProperties {
     private void closeAnyway() {
       try {
         storage.close();
-      } catch (IOException | Crash e) {
+      } catch (IOException | Crash _) {
         // The process ends anyway.
       }
     }

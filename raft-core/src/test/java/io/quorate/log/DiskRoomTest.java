@@ -205,7 +205,7 @@ class DiskRoomTest {
         for (; ; added++) {
           addGroup(storage, added);
         }
-      } catch (Crash e) {
+      } catch (Crash _) {
         faulty.losePower();
       }
       try (SegmentLog next = SegmentLog.open(faulty.start(), SEGMENT_BYTES)) {

@@ -51,7 +51,7 @@ class FrozenIndexTest {
           .hasSizeGreaterThan(2);
     }
     BusyGroups groups = new BusyGroups(GROUPS);
-    var unused = history(groups);
+    var _ = history(groups);
     for (int start = 0; start < 2; start++) {
       try (SegmentLog log = SegmentLog.open(directory)) {
         groups.verify(log, 1);

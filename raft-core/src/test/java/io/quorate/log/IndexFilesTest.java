@@ -121,7 +121,7 @@ class IndexFilesTest {
       try {
         groups.verify(log, 0, Long.MAX_VALUE);
         hasCrashed = false;
-      } catch (Crash e) {
+      } catch (Crash _) {
         // The next process must find everything.
       }
       disk.losePower();

@@ -140,7 +140,7 @@ class IndexPartsTest {
         }
         hasCrashed = false;
         assertThat(parts()).isGreaterThan(2);
-      } catch (Crash e) {
+      } catch (Crash _) {
         // The recovery must find everything.
       }
       disk.losePower();
@@ -161,7 +161,7 @@ class IndexPartsTest {
       try {
         groups.verify(log, Long.MAX_VALUE);
         hasCrashed = false;
-      } catch (Crash e) {
+      } catch (Crash _) {
         // The next process must find everything.
       }
       disk.losePower();

@@ -375,7 +375,7 @@ class LogCleanerTest {
           changeDuringCopy();
         }
         hasCrashed = false;
-      } catch (Crash e) {
+      } catch (Crash _) {
         // The recovery must find everything.
       }
       recover();

@@ -140,7 +140,7 @@ class MergePolicyTest {
           assertThat(steps).isLessThan(100);
         }
         hasCrashed = false;
-      } catch (Crash e) {
+      } catch (Crash _) {
         // The recovery must find everything.
       }
       recover();

@@ -104,7 +104,7 @@ class ReadersTest {
     List<LogEntry> entries;
     try {
       entries = storage.entries(G, first, log.lastIndex(), Long.MAX_VALUE);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return false;
     }
     long term = LogOutline.termAt(log, first - 1);

@@ -136,7 +136,7 @@ class ClosingTest {
     node.leading();
     node.workers.runAll();
     machine.calls.clear();
-    CompletableFuture<?> unused = node.node.propose("x").thenRun(() -> {
+    CompletableFuture<?> _ = node.node.propose("x").thenRun(() -> {
       node.node.close();
       machine.calls.add("closed");
     });

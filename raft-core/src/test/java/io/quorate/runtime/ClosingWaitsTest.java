@@ -127,7 +127,7 @@ class ClosingWaitsTest {
       released.join();
       return entry.command();
     });
-    CompletableFuture<?> unused = node.propose(1L);
+    var _ = node.propose(1L);
     entered.get();
     start(2, Entry::command)
         .read(() -> {

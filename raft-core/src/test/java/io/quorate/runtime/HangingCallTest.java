@@ -43,7 +43,7 @@ class HangingCallTest {
   }
 
   private void propose(RaftNode<String, String> node) {
-    CompletableFuture<?> unused = node.propose("x");
+    var _ = node.propose("x");
     server.workers.runAll();
   }
 

@@ -309,7 +309,7 @@ class RaftNodeImplTest {
     SteppedNode node = new SteppedNode(A).leading();
     CompletableFuture<Applied<String>> proposal = node.node.propose("x");
     CompletableFuture<Void> first = proposal.thenRun(() -> {});
-    CompletableFuture<?> unused = proposal.thenRun(() -> {
+    CompletableFuture<?> _ = proposal.thenRun(() -> {
       throw new IllegalStateException() {
         private static final long serialVersionUID = 1;
 

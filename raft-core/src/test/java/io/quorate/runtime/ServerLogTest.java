@@ -31,7 +31,7 @@ class ServerLogTest {
 
     List<String> log = new ArrayList<>();
     SafeLogger.redirect(log::add, () -> {
-      var unused = nodes.get(0).propose("x");
+      var _ = nodes.get(0).propose("x");
       server.workers.pass(TimeUnit.SECONDS.toNanos(10));
     });
 

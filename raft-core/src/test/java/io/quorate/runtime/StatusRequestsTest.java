@@ -51,7 +51,7 @@ class StatusRequestsTest {
   @DisplayName("a later request gets a new report")
   void newReport() {
     long before = reportedIndex();
-    var unused = node.propose("x");
+    var _ = node.propose("x");
     server.workers.runAll();
 
     assertThat(reportedIndex()).isEqualTo(before + 1);

@@ -326,7 +326,7 @@ public final class SteppedNode {
 
   /** Returns a router of server A that knows no groups yet, and asks no other server. */
   public ClientRequestRouter newRouter() {
-    StatusRelay relay = new StatusRelay(A, workers, any -> {}, any -> false);
-    return new ClientRequestRouter(A, workers, relay, any -> false, Set::of);
+    StatusRelay relay = new StatusRelay(A, workers, _ -> {}, _ -> false);
+    return new ClientRequestRouter(A, workers, relay, _ -> false, Set::of);
   }
 }

@@ -233,7 +233,7 @@ public final class SteppedWorkers implements Workers {
         try {
           target.onFailure(reason, batch);
           return;
-        } catch (OutOfMemoryError e) {
+        } catch (OutOfMemoryError _) {
           // Real threads try again too.
         }
       }

@@ -50,7 +50,7 @@ class StorageDirectoryTest {
   void keepsTheLock() throws Exception {
     URL classes = StorageDirectory.class.getProtectionDomain().getCodeSource().getLocation();
     URL logging = Logger.class.getProtectionDomain().getCodeSource().getLocation();
-    try (StorageDirectory unused = StorageDirectory.lock(temporary);
+    try (var _ = StorageDirectory.lock(temporary);
         URLClassLoader other = new URLClassLoader(new URL[] {classes, logging}, null)) {
       Method lock = other.loadClass(StorageDirectory.class.getName()).getMethod("lock", Path.class);
       assertThatThrownBy(() -> lock.invoke(null, temporary))
@@ -62,7 +62,7 @@ class StorageDirectoryTest {
       StorageDirectory.lock(closed).close();
       Path cleaned = Files.createDirectory(temporary.resolve("cleaned"));
 
-      try (StorageDirectory alsoUnused = StorageDirectory.lock(cleaned)) {
+      try (var _ = StorageDirectory.lock(cleaned)) {
         Files.delete(cleaned.resolve("lock"));
         String refused = "is in use by another process (id "
             + ProcessHandle.current().pid() + "): stop that process first";
@@ -79,7 +79,7 @@ class StorageDirectoryTest {
     try {
       Files.setAttribute(temporary, "user:probe", new byte[1]);
       return true;
-    } catch (IOException | UnsupportedOperationException e) {
+    } catch (IOException | UnsupportedOperationException _) {
       return false;
     }
   }
@@ -119,7 +119,7 @@ class StorageDirectoryTest {
     }
     assertThat(temporary.resolve("lock")).isEmptyFile();
 
-    try (StorageDirectory unused = StorageDirectory.lock(temporary)) {
+    try (var _ = StorageDirectory.lock(temporary)) {
       first.close();
       assertThatThrownBy(() -> StorageDirectory.lock(temporary))
           .hasMessageContaining("another storage");
@@ -142,7 +142,7 @@ class StorageDirectoryTest {
   void replacedProperties() throws IOException {
     Properties original = System.getProperties();
     try {
-      try (StorageDirectory unused = StorageDirectory.lock(temporary)) {
+      try (var _ = StorageDirectory.lock(temporary)) {
         System.setProperties((Properties) original.clone());
       }
       StorageDirectory.lock(temporary).close();
@@ -168,7 +168,7 @@ class StorageDirectoryTest {
 
   private String claimOfALock() throws IOException {
     String file = temporary.toRealPath().resolve("lock").toString();
-    try (StorageDirectory unused = StorageDirectory.lock(temporary)) {
+    try (var _ = StorageDirectory.lock(temporary)) {
       return System.getProperties().stringPropertyNames().stream()
           .filter(name -> name.endsWith(file))
           .findFirst()

@@ -36,7 +36,7 @@ class FailuresTest {
     public static void main(String[] arguments) {
       Error failure = new Error("a\nb");
       // Loads and links the class, so that only its initialization remains.
-      int unused = Failures.class.getDeclaredMethods().length;
+      var _ = Failures.class.getDeclaredMethods().length;
       for (int size = 1 << 20; size > 0; ) {
         try {
           HEAP.add(new byte[size]);

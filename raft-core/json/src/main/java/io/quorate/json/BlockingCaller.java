@@ -144,7 +144,7 @@ public final class BlockingCaller<S> {
         throw RaftException.forCaller(error);
       }
       throw new CompletionException(failure); // A query in Kotlin can throw a checked exception.
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       if (!request.cancel(false)) {
         return await(request, kind); // The outcome has just arrived, so this does not wait.

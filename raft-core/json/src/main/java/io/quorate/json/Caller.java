@@ -157,7 +157,7 @@ public final class Caller<S> {
   /** Answers a query with a linearizable read, and returns the cursor for {@link #events}. */
   public <R extends @Nullable Object> CompletableFuture<Listing<R>> list(TypedQuery<S, R> query) {
     Replies replies = service.queries.repliesOf(query);
-    var unused = codecOf(null);
+    var _ = codecOf(null);
     return decodedAside(route.list(query, timeout), bytes -> {
       Page page = Page.of(bytes);
       return new Listing<R>(replies.<R>decode(page.parts().get(0)), page.cursor());
@@ -236,10 +236,10 @@ public final class Caller<S> {
         result.completeExceptionally(e);
       }
     };
-    var unused = executor == null
+    var _ = executor == null
         ? source.whenComplete(onReply)
         : source.whenCompleteAsync(onReply, executor);
-    var unusedToo = result.whenComplete((value, failure) -> {
+    var _ = result.whenComplete((value, failure) -> {
       if (result.isCancelled()) {
         source.cancel(false);
       }

@@ -61,7 +61,7 @@ final class DeclaredCalls<T> {
       if (result.isJavaLangObject()) {
         throw new IllegalArgumentException(record.getName() + " must name the type of its result");
       }
-      replies.put(record, byType.computeIfAbsent(result, any -> new Replies(argument(record, 1))));
+      replies.put(record, byType.computeIfAbsent(result, _ -> new Replies(argument(record, 1))));
     });
   }
 
@@ -140,7 +140,7 @@ final class DeclaredCalls<T> {
     Codec<T> plain = json.codec();
     return Codec.of(
         call -> {
-          Replies unused = repliesOf(call);
+          var _ = repliesOf(call);
           Bytes bytes = plain.encode(call);
           int needed = marked > 1 ? json.writtenMarksOf(call).version() : 1;
           return needed > 1 ? Bytes.utf8("v" + needed + ":" + bytes.toUtf8()) : bytes;

@@ -66,7 +66,7 @@ final class Follower<R extends @Nullable Object, E> {
     CompletableFuture<Listing<R>> first = listings.get();
     open = first;
     ended = first.newIncompleteFuture();
-    var unused = ended.whenComplete((nothing, failure) -> open.cancel(false));
+    var _ = ended.whenComplete((_, failure) -> open.cancel(false));
     await(first, this::onListed);
   }
 
@@ -107,7 +107,7 @@ final class Follower<R extends @Nullable Object, E> {
       return;
     }
     cursor = next.cursor();
-    next.all().stream().takeWhile(any -> !ended.isDone()).forEach(onEvent);
+    next.all().stream().takeWhile(_ -> !ended.isDone()).forEach(onEvent);
     ask();
   }
 
@@ -117,7 +117,7 @@ final class Follower<R extends @Nullable Object, E> {
       request.cancel(false);
       return;
     }
-    var unused = request.whenCompleteAsync(
+    var _ = request.whenCompleteAsync(
         (answer, failure) -> {
           try {
             if (ended.isDone()) {
@@ -140,7 +140,7 @@ final class Follower<R extends @Nullable Object, E> {
   private void askLater() {
     await(
         ended.<Boolean>newIncompleteFuture().completeOnTimeout(true, PAUSE_MILLIS, MILLISECONDS),
-        any -> ask());
+        _ -> ask());
   }
 
   private void end(Throwable failure) {

@@ -164,7 +164,7 @@ public abstract class JsonStateMachine<S, C, R> extends MeasuredState
     try {
       Measure measure = hasOwnSnapshots ? null : measure(/* isRequired= */ false);
       return measure == null || measure.hasKotlinDeque() ? NO_DIGEST : measure.digest();
-    } catch (IllegalStateException e) {
+    } catch (IllegalStateException _) {
       return NO_DIGEST; // The snapshot fails too, and names the field.
     }
   }

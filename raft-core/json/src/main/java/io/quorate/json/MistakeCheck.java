@@ -63,7 +63,7 @@ final class MistakeCheck<S> {
       Measure measure = json.measure(state, Reading.DIRECT);
       budgetBytes -= measure.bytes();
       return measure.digest();
-    } catch (IllegalStateException e) {
+    } catch (IllegalStateException _) {
       return SKIPPED; // No snapshot can write this state either, which the tools report.
     }
   }

@@ -48,7 +48,7 @@ record ServiceFormat(String text, List<String> problems, List<String> transients
     ServiceFormat format;
     try {
       format = of(service);
-    } catch (StackOverflowError e) {
+    } catch (StackOverflowError _) {
       return List.of(); // A generic type expands without end. Its values are still checked.
     }
     List<String> all = new ArrayList<>(format.problems);

@@ -68,7 +68,7 @@ final class TestProbe<S> implements TypedProbe {
       Object result = replies.decode(reply);
       return new Reply(
           reply.toUtf8(), replies.json.digest(result), replies.json.digestInAnyOrder(result));
-    } catch (RuntimeException e) { // It is a refusal, or its result is lost.
+    } catch (RuntimeException _) { // It is a refusal, or its result is lost.
       return verbatim(reply.toUtf8());
     }
   }
@@ -95,7 +95,7 @@ final class TestProbe<S> implements TypedProbe {
       return null;
     }
     byte[] old = earlier
-        .computeIfAbsent(version, any -> json.with(Variants.withoutFieldsAfter(version)))
+        .computeIfAbsent(version, _ -> json.with(Variants.withoutFieldsAfter(version)))
         .write(call);
     String what =
         "a log of version " + version + " can have " + Bytes.wrap(old).toUtf8() + ", but ";
@@ -120,7 +120,7 @@ final class TestProbe<S> implements TypedProbe {
     try {
       call.validate();
       return call;
-    } catch (RuntimeException e) {
+    } catch (RuntimeException _) {
       return null; // The new field stands in for an old one, so no log has this command.
     }
   }

@@ -205,7 +205,7 @@ public final class TypedService<S> {
    * @throws IllegalArgumentException if the interface permits anything but records
    */
   public TypedService<S> withEvents(Class<?> events) {
-    var unused = DeclaredCalls.recordsOf(events).count();
+    var _ = DeclaredCalls.recordsOf(events).count();
     StoredJson<Object> json = new StoredJson<>(types -> types.constructType(events));
     return with(copy -> {
       copy.events = json;

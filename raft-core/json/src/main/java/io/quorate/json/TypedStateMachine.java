@@ -384,7 +384,7 @@ public final class TypedStateMachine<S> extends StateMachineHooks
 
   @Override
   public void restore(InputStream in) throws IOException {
-    replace(stored.restore(in, rules, any -> tracked.drop()));
+    replace(stored.restore(in, rules, _ -> tracked.drop()));
   }
 
   @Override

@@ -37,7 +37,7 @@ public final class TypedTests {
   public static <S> TestCluster<TypedCommand<S, ?>, Bytes, TypedStateMachine<S>> start(
       int size, long seed, TypedService<S> service) {
     try {
-      var unused = service.newStateMachine();
+      var _ = service.newStateMachine();
     } catch (IllegalArgumentException e) {
       throw new AssertionError(e.getMessage(), e);
     }

@@ -103,7 +103,7 @@ class AliasTest {
     var replica = new BareReplica<>(SERVICE, rules);
     run(
         replica,
-        club -> club.planByName.put("ann", club.plans.computeIfAbsent("ann", any -> new Plan())));
+        club -> club.planByName.put("ann", club.plans.computeIfAbsent("ann", _ -> new Plan())));
     run(replica, club -> club.planByName.get("ann").limit = 5);
     assertThat(replica.machine.state().plans.get("ann").limit).isEqualTo(5);
   }

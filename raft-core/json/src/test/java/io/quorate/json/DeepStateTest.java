@@ -46,7 +46,7 @@ class DeepStateTest {
         System.out.println(machine
             .caller(node)
             .call(new Edit(Integer.parseInt(arguments[1])))
-            .handle((none, e) -> "" + e)
+            .handle((_, e) -> "" + e)
             .join());
         String outcome =
             node.snapshot().handle((taken, e) -> e == null ? "taken" : "" + e).join();

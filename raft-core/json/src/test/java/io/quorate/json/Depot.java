@@ -166,7 +166,7 @@ final class Depot {
   }
 
   private void addToIndex(Account account) {
-    byCents.computeIfAbsent(account.cents, any -> new TreeSet<>()).add(account);
+    byCents.computeIfAbsent(account.cents, _ -> new TreeSet<>()).add(account);
     byName.put(account.name, account);
     account.label = "#" + account.name;
   }
@@ -264,7 +264,7 @@ final class Depot {
       case 22 -> id < 64 ? visits.keySet().remove(name) : visits.merge(name, 1L, Long::sum);
       case 23 ->
         byColor
-            .computeIfAbsent(Color.values()[id % 32 / 16], any -> new ArrayList<>())
+            .computeIfAbsent(Color.values()[id % 32 / 16], _ -> new ArrayList<>())
             .add(name);
       case 24 -> vector.isEmpty() || id < 64 ? vector.add(new Limits()) : vector.get(0).most++;
       case 25 ->

@@ -44,7 +44,7 @@ class JsonSharingTest {
           .as("seed %d", seed)
           .isEqualTo(expected == Verdict.SILENT ? Verdict.SILENT : Verdict.REFUSED);
     }
-    assertThat(seen).hasSize(3).allSatisfy((any, n) -> assertThat(n).isGreaterThan(SEEDS / 20));
+    assertThat(seen).hasSize(3).allSatisfy((_, n) -> assertThat(n).isGreaterThan(SEEDS / 20));
   }
 
   private Verdict verdict(Part state, JsonSharing sharing) {

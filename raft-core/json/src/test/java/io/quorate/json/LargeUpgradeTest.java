@@ -77,7 +77,7 @@ class LargeUpgradeTest {
       node.snapshot().join();
       till.call(new Add(0)).join();
       if (isBusy) {
-        var unused = till.call(new Add(300));
+        var _ = till.call(new Add(300));
       }
     }
 

@@ -348,7 +348,7 @@ final class RandomValues {
 
   private Object map(Class<?> raw, java.lang.reflect.Type keys, java.lang.reflect.Type values) {
     Map<Object, Object> all = new LinkedHashMap<>();
-    random.ints(random.nextInt(4)).forEach(any -> all.put(of(keys), of(values)));
+    random.ints(random.nextInt(4)).forEach(_ -> all.put(of(keys), of(values)));
     return instanceOf(
         raw,
         List.of(

@@ -161,9 +161,8 @@ class TypedServiceTest {
   @Test
   void aRefusalNeedsNoVoteAndStaysWithItsKey() {
     run((cluster, jobs) -> {
-      assertThat(jobs.callOnce("key", new Finish())
-              .handle((none, failure) -> failure)
-              .join())
+      assertThat(
+              jobs.callOnce("key", new Finish()).handle((_, failure) -> failure).join())
           .isInstanceOfSatisfying(
               RefusedException.class, refusal -> assertThat(refusal.reason()).isEqualTo("no job"));
       jobs.call(new Submit("b")).join();
@@ -280,7 +279,7 @@ class TypedServiceTest {
   @SuppressWarnings("UnnecessaryMethodReference") // It is the wrapper.
   void aStateMachineBehindAWrapperAppliesNothing() {
     var machine = SERVICE.newStateMachine();
-    var unused = machine.configure(RaftNode.builder(machine::apply, SERVICE.commandCodec()));
+    var _ = machine.configure(RaftNode.builder(machine::apply, SERVICE.commandCodec()));
     assertThatThrownBy(() -> machine.apply(new Entry<>(1, 1, new Submit("a"))))
         .isInstanceOf(Error.class)
         .hasMessageContaining("wrap");

@@ -117,7 +117,7 @@ class UnstorableTypesTest {
   record Reserve(BitSet slots) implements Command<List<Predicate<String>>> {
     @Override
     public List<Predicate<String>> apply(Master master, CommandContext context) {
-      master.workers.computeIfAbsent("w", any -> new Worker()).disks.add(new Disk("/", 1));
+      master.workers.computeIfAbsent("w", _ -> new Worker()).disks.add(new Disk("/", 1));
       return List.of();
     }
   }

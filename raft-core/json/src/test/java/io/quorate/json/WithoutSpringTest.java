@@ -51,7 +51,7 @@ class WithoutSpringTest {
     public Integer apply(Entry<Command> entry) {
       var shelves = state().shelves();
       if (entry.command() instanceof Add add) {
-        shelves.computeIfAbsent(add.shelf(), any -> new ArrayList<>()).add(add.item());
+        shelves.computeIfAbsent(add.shelf(), _ -> new ArrayList<>()).add(add.item());
       } else if (entry.command() instanceof Share share) {
         shelves.put(share.to(), shelves.get(share.from()));
       }

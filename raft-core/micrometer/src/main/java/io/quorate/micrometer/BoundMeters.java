@@ -78,7 +78,7 @@ final class BoundMeters {
   }
 
   private static Set<Tags> boundTo(MeterRegistry registry) {
-    return BOUND.computeIfAbsent(registry, any -> ConcurrentHashMap.newKeySet());
+    return BOUND.computeIfAbsent(registry, _ -> ConcurrentHashMap.newKeySet());
   }
 
   void remove() {
@@ -173,7 +173,7 @@ final class BoundMeters {
 
   private void counter(
       String name, String description, Tags more, ToLongFunction<RaftMetrics> count) {
-    meters.add(FunctionCounter.builder(name, this, ignored -> count.applyAsLong(readings.get()))
+    meters.add(FunctionCounter.builder(name, this, _ -> count.applyAsLong(readings.get()))
         .description(description)
         .tags(tags.and(more))
         .register(registry));
@@ -192,8 +192,8 @@ final class BoundMeters {
     meters.add(FunctionTimer.builder(
             name,
             this,
-            ignored -> total.apply(readings.get()).count(),
-            ignored -> nanos(total.apply(readings.get()).time()),
+            _ -> total.apply(readings.get()).count(),
+            _ -> nanos(total.apply(readings.get()).time()),
             TimeUnit.NANOSECONDS)
         .description(description)
         .tags(tags)

@@ -51,7 +51,7 @@ final class UsageMeters {
   private static Optional<RaftUsage> read(Supplier<RaftUsage> source) {
     try {
       return Optional.ofNullable(source.get());
-    } catch (UnsupportedOperationException e) {
+    } catch (UnsupportedOperationException _) {
       return Optional.empty();
     }
   }

@@ -54,8 +54,8 @@ final class ScrapedCluster implements AutoCloseable {
 
   /** Gives the state machines and the disks some work, without waiting for it. */
   void work() {
-    var unused = nodes.get(0).propose(1L);
-    var unusedSnapshot = nodes.get(2).snapshot();
+    var _ = nodes.get(0).propose(1L);
+    var _ = nodes.get(2).snapshot();
   }
 
   @Override

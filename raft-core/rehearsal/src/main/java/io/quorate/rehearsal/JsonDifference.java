@@ -44,7 +44,7 @@ record JsonDifference(String path, String one, String other) {
         }
       }
       return null;
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return null;
     }
   }

@@ -171,7 +171,7 @@ final class ReleasePair {
     RunningRelease.Outcomes first;
     try {
       first = playOld(List.of(command), digests);
-    } catch (ReleaseFailure e) {
+    } catch (ReleaseFailure _) {
       return null;
     }
     return first.all().get(0).kind() == Outcome.Kind.BROKEN ? null : playNew(first, digests);

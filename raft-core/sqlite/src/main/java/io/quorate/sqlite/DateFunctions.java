@@ -48,9 +48,9 @@ final class DateFunctions implements AutoCloseable {
   private @Nullable Object lastResult;
 
   DateFunctions(Connection db, ErrorLatch errors) throws SQLException {
-    defineKeyword(db, errors, "current_timestamp", none -> now().substring(0, 19));
-    defineKeyword(db, errors, "current_date", none -> now().substring(0, 10));
-    defineKeyword(db, errors, "current_time", none -> now().substring(11, 19));
+    defineKeyword(db, errors, "current_timestamp", _ -> now().substring(0, 19));
+    defineKeyword(db, errors, "current_date", _ -> now().substring(0, 10));
+    defineKeyword(db, errors, "current_time", _ -> now().substring(11, 19));
     for (String name : NAMES) {
       new SqlFunction(errors, arguments -> call(name, arguments))
           .defineAsConstant(db, name, name.equals("TIMEDIFF") ? 2 : SqlFunction.ANY_ARGUMENTS);

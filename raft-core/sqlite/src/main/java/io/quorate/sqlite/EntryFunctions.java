@@ -32,9 +32,9 @@ final class EntryFunctions {
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException(e);
     }
-    new SqlFunction(errors, none -> randomLong()).define(db, "random", 0);
+    new SqlFunction(errors, _ -> randomLong()).define(db, "random", 0);
     new SqlFunction(errors, size -> randomBytes(size.integer(0))).define(db, "randomblob", 1);
-    new SqlFunction(errors, none -> db.getDatabase().total_changes() - earlierChanges)
+    new SqlFunction(errors, _ -> db.getDatabase().total_changes() - earlierChanges)
         .define(db, "total_changes", 0);
   }
 

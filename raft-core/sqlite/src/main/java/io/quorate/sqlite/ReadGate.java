@@ -129,7 +129,7 @@ final class ReadGate {
   private static long await(Condition condition, long nanos) {
     try {
       return condition.awaitNanos(nanos);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return 0;
     }

@@ -34,7 +34,7 @@ final class RowDigest {
     this.db = db;
     this.isOn = isOn;
     new SqlFunction(errors, this::addRow).define(db, "quorate_row", SqlFunction.ANY_ARGUMENTS);
-    new SqlFunction(errors, none -> {
+    new SqlFunction(errors, _ -> {
           throw Refusal.ofLargestRowid("");
         })
         .define(db, "quorate_refuse", 0);

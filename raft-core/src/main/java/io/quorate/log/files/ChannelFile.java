@@ -101,7 +101,7 @@ public final class ChannelFile implements OpenLogFile {
     if (fast.isOpen()) {
       try {
         return direction == Direction.READ ? fast.read(bytes, at) : fast.write(bytes, at);
-      } catch (ClosedByInterruptException e) {
+      } catch (ClosedByInterruptException _) {
         bytes.position(start);
       }
     }
@@ -114,7 +114,7 @@ public final class ChannelFile implements OpenLogFile {
       while (true) {
         try {
           return result.get();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
           interrupted = true;
         } catch (ExecutionException e) {
           throw e.getCause() instanceof IOException cause ? cause : new IOException(e);

@@ -150,7 +150,7 @@ public final class FreeFiles {
     OpenLogFile opened;
     try {
       opened = files.open(spare.name.toString());
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       free.removeLast();
       countSurplus();
       return false;
@@ -240,7 +240,7 @@ public final class FreeFiles {
   private long size(SegmentName segment) throws IOException {
     try (OpenLogFile file = files.open(segment.toString())) {
       return file.size();
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       return 0; // Somebody has deleted a segment that the log no longer needs.
     } catch (IOException e) {
       requireLack(e);

@@ -22,7 +22,7 @@ public final class Preallocation {
         file.write(zeros.clear().limit((int) Math.min(zeros.capacity(), end - offset)), offset);
       }
       return true;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }

@@ -166,7 +166,7 @@ public final class IndexFiles implements AutoCloseable {
   private boolean hasSpace() {
     try {
       return files.usableBytes() > minFreeBytes;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false; // A write of the log will say whether the disk still works.
     }
   }

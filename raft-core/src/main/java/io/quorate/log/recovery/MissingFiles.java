@@ -58,7 +58,7 @@ public final class MissingFiles {
       if (identity != null) {
         written.put(segment, identity);
       }
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       // The next look reports that the name is missing.
     }
   }
@@ -80,9 +80,9 @@ public final class MissingFiles {
         }
         segments = missing;
       }
-    } catch (NoSuchFileException | NotDirectoryException e) {
+    } catch (NoSuchFileException | NotDirectoryException _) {
       isInPlace = false;
-    } catch (IOException | UncheckedIOException e) {
+    } catch (IOException | UncheckedIOException _) {
       // A lack of file descriptors, for example, says nothing about the files.
     }
     return isInPlace

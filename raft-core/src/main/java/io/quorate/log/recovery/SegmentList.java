@@ -102,7 +102,7 @@ public final class SegmentList {
   private long firstBatch(SegmentName segment) {
     try (OpenLogFile file = files.open(segment.toString())) {
       return new BatchReader(file, segment).next();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return 0; // No entry is in this file, so its failure must not stop the log.
     }
   }

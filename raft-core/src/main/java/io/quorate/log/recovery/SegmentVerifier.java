@@ -81,7 +81,7 @@ public final class SegmentVerifier {
 
   /** Calls a function when damage is found, or now if it was found already. */
   public void onDamage(Consumer<IOException> listener) {
-    CompletableFuture<?> unused = damage.thenAccept(listener);
+    var _ = damage.thenAccept(listener);
   }
 
   /**
@@ -96,7 +96,7 @@ public final class SegmentVerifier {
       }
     } catch (IOException e) {
       damage.complete(e);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException | Error e) {
       damage.complete(new IOException("the verification of the log failed: " + e, e));
@@ -113,7 +113,7 @@ public final class SegmentVerifier {
       try {
         verify(segment, following, pauseMillis);
         return;
-      } catch (OutOfMemoryError e) {
+      } catch (OutOfMemoryError _) {
         Thread.sleep(PAUSE_MILLIS);
       } catch (IOException e) {
         if (!FileDescriptors.isLack(e)) {

@@ -177,7 +177,7 @@ final class ForwardedAdminRequests {
         transport.checkAddress(member, announcement.address());
       }
       return new Input.Announced(member, announcement);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return null;
     }
   }

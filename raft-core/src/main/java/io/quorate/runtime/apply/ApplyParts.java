@@ -260,7 +260,7 @@ public final class ApplyParts<C, R> implements AutomaticEntries.Needs {
     DurableStateMachine<C, R> database = durable;
     return database == null
         ? ended
-        : CompletableFuture.allOf(ended, capturesEnded).thenCompose(nothing -> close(database));
+        : CompletableFuture.allOf(ended, capturesEnded).thenCompose(_ -> close(database));
   }
 
   /** Calls the state machine on a thread for state machines, which the caller may not be. */

@@ -174,7 +174,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
       long deadline = handleAll(tasks);
       canProceed = !blockedQueue.isWaiting();
       return deadline;
-    } catch (ClosedException e) {
+    } catch (ClosedException _) {
       lastSnapshot.skip();
       return Long.MAX_VALUE;
     } catch (Throwable e) {
@@ -362,7 +362,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
     CompletableFuture<Void> freed = parts.refCount.exclude();
     if (!freed.isDone()) {
       blockedQueue.holdBack(restore);
-      CompletableFuture<?> unused = freed.thenRun(() -> node.applier().post(new StateFreed()));
+      CompletableFuture<?> _ = freed.thenRun(() -> node.applier().post(new StateFreed()));
       return;
     }
     if (!restore(restore.snapshot)) {
@@ -379,7 +379,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
     blocked.unwatch(); // A large state rightly needs minutes.
     try {
       capture.restore(snapshot);
-    } catch (NotOpenedException e) {
+    } catch (NotOpenedException _) {
       LOG.warn("{}: a restore waits for a free file descriptor", node.name());
       return false;
     } catch (Throwable e) {

@@ -208,7 +208,7 @@ final class CommandApplier<C, R> {
     keyCapacity = sessions.keyCapacity();
     try {
       timers.publish();
-    } catch (ClosedException e) {
+    } catch (ClosedException _) {
       // A closed node needs no deadline, but still reports the entries that it has applied.
     } catch (Throwable e) {
       throw timersFailed(e);

@@ -20,7 +20,6 @@ import io.quorate.runtime.worker.NodeFailure;
 import io.quorate.session.LogRules;
 import io.quorate.text.Failures;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -226,7 +225,7 @@ final class EntryApplier<C, R> {
       Failed<C, R> failed = blockedQueue.failed();
       gate.guard(lastSnapshot).take(failed == null ? null : failed.entry());
     }
-    CompletableFuture<Void> unused = gate.close();
+    var _ = gate.close();
     throw new ClosedException();
   }
 }

@@ -105,7 +105,7 @@ public final class UndoneCommands {
     }
     try (Capture capture = stateMachine.snapshot(position)) {
       return capture != null;
-    } catch (Exception e) {
+    } catch (Exception _) {
       return true; // The method is implemented, and only the leader's must work.
     }
   }

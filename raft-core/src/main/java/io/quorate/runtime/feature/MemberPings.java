@@ -177,7 +177,7 @@ public final class MemberPings implements Workers.Handler<MemberPings.Task> {
       members.keySet().retainAll(pinged);
     }
     for (NodeId id : pinged) {
-      members.computeIfAbsent(id, any -> new PingedMember(self, id, now)).endRound(now);
+      members.computeIfAbsent(id, _ -> new PingedMember(self, id, now)).endRound(now);
       send(id, ExtensionKinds.PING, now);
     }
   }

@@ -100,7 +100,7 @@ public final class CatchUpRead {
     ByteBudget budget = new ByteBudget(PendingRead.WEIGHT);
     PendingRead<Boolean> read = new PendingRead<>(takeDigest, consistency, budget, now, deadline);
     open.incrementAndGet();
-    CompletableFuture<?> unused = read.ofOperator()
+    CompletableFuture<?> _ = read.ofOperator()
         .submitTo(node.loop())
         .whenComplete((hasDigest, failure) -> {
           if (failure == null) {

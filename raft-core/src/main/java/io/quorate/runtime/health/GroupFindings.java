@@ -61,7 +61,7 @@ final class GroupFindings {
         problems
             .computeIfAbsent(
                 new Problem(finding.kind(), finding.server()),
-                any -> new Merged(finding, group, new GroupIdSummary(), new HashSet<>()))
+                _ -> new Merged(finding, group, new GroupIdSummary(), new HashSet<>()))
             .add(group, finding);
       }
     });

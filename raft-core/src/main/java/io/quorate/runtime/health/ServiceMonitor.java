@@ -151,7 +151,7 @@ public final class ServiceMonitor {
   private boolean isAhead(ExtensionMessage message) {
     try {
       return WaitMessage.of(message).lastIndex() > core.lastIndex();
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return false; // The core handles an invalid message.
     }
   }

@@ -171,7 +171,7 @@ public final class WaitingGroups {
     Map<NodeId, List<GroupId>> questions = new TreeMap<>();
     for (GroupId group : waiting.keySet()) {
       for (NodeId seed : seedsToAsk(group)) {
-        questions.computeIfAbsent(seed, any -> new ArrayList<>()).add(group);
+        questions.computeIfAbsent(seed, _ -> new ArrayList<>()).add(group);
       }
     }
     return Collections.unmodifiableMap(questions);

@@ -190,7 +190,7 @@ public final class Watches {
     }
     size++;
     return awaited == Awaited.ONE_KEY
-        ? named.computeIfAbsent(awaitedHash, any -> new ArrayList<>(1)).add(watch)
+        ? named.computeIfAbsent(awaitedHash, _ -> new ArrayList<>(1)).add(watch)
         : unnamed.add(watch);
   }
 }

@@ -124,7 +124,7 @@ final class ApplicationRequests<C, R> {
     while (submitted < checked.size()) {
       PendingProposal<C, Bytes> proposal = checked.get(submitted++);
       try {
-        CompletableFuture<?> unused = served.admission().submit(proposal);
+        var _ = served.admission().submit(proposal);
       } catch (Throwable e) {
         proposal.fail(new OutcomeUnknownException(Failures.describe(e)));
       }
@@ -149,7 +149,7 @@ final class ApplicationRequests<C, R> {
     try {
       proposal.follow(distance);
       checked.add(proposal);
-      CompletableFuture<?> unused = proposal
+      CompletableFuture<?> _ = proposal
           .future()
           .whenComplete((applied, failure) ->
               responder.accept(failure == null ? done(applied) : failureOf(proposal, failure)));

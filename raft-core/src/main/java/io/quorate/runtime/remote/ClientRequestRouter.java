@@ -86,8 +86,8 @@ public final class ClientRequestRouter {
     if (workers.startsThreads()) {
       try {
         // Its thread serves clients and operators, and could not start at the limit of threads.
-        GroupLister unused = startLister();
-      } catch (OutOfMemoryError e) {
+        var _ = startLister();
+      } catch (OutOfMemoryError _) {
         // Each request tries again.
       }
     }
@@ -133,7 +133,7 @@ public final class ClientRequestRouter {
     }
     try {
       thread.execute(this::startArrived);
-    } catch (Throwable e) {
+    } catch (Throwable _) {
       // The transport is closed, or there is no memory. Later requests would wait for ever.
       startArrived();
     }

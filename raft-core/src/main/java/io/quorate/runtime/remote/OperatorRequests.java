@@ -125,7 +125,7 @@ record OperatorRequests(ServedNode<?, ?> served) {
   private CompletableFuture<ClientResponse> administer(Operation operation, ClientRequest asked) {
     RaftNode<?, ?> node = served.api();
     if (operation instanceof ChangeMembers change) {
-      UnaryOperator<MembershipChange> description = nothing -> change.change();
+      UnaryOperator<MembershipChange> description = _ -> change.change();
       return (RequestFlag.SKIP_CHECKS.isAskedBy(asked)
               ? node.changeUnchecked(description)
               : node.change(description))
@@ -137,7 +137,7 @@ record OperatorRequests(ServedNode<?, ?> served) {
           .thenApply(leader -> answer(Bytes.utf8(leader.value())));
     }
     if (operation instanceof FinishUpgrade) {
-      return node.finishUpgrade().thenApply(nothing -> answer(Bytes.EMPTY));
+      return node.finishUpgrade().thenApply(_ -> answer(Bytes.EMPTY));
     }
     throw new IllegalArgumentException("only servers may announce something");
   }

@@ -31,7 +31,7 @@ final class Responses {
   /** Passes a response, or that for its failure, to the responder. */
   static void respond(
       CompletableFuture<ClientResponse> answer, Consumer<ClientResponse> responder) {
-    CompletableFuture<?> unused = answer.whenComplete(
+    CompletableFuture<?> _ = answer.whenComplete(
         (response, failure) -> responder.accept(failure == null ? response : responseTo(failure)));
   }
 

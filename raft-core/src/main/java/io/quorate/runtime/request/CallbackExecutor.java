@@ -71,7 +71,7 @@ public final class CallbackExecutor implements Workers.Handler<Runnable>, NodeOb
       try {
         request.fail(failure);
         return;
-      } catch (OutOfMemoryError e) {
+      } catch (OutOfMemoryError _) {
         // The request may not have ended yet, so the worker tries again.
       }
     }
@@ -105,7 +105,7 @@ public final class CallbackExecutor implements Workers.Handler<Runnable>, NodeOb
       return worker.isTurnOver()
           && worker.post(NEXT_TURN)
           && left.add(new ArrayList<>(calls.subList(position, calls.size())).iterator());
-    } catch (OutOfMemoryError e) {
+    } catch (OutOfMemoryError _) {
       return false;
     }
   }

@@ -104,7 +104,7 @@ public abstract class PendingRequest<T> implements LoopTask {
     while (!isEnded()) {
       try {
         fail(failure == null ? timeout() : failure);
-      } catch (OutOfMemoryError e) {
+      } catch (OutOfMemoryError _) {
         RequestFuture.awaitMemory();
       }
     }
@@ -139,7 +139,7 @@ public abstract class PendingRequest<T> implements LoopTask {
             future.completeExceptionally(Failures.printable(failure));
           }
           return;
-        } catch (OutOfMemoryError e) {
+        } catch (OutOfMemoryError _) {
           RequestFuture.awaitMemory();
         } catch (Throwable e) {
           Failures.log(LOG, "a callback failed", e);

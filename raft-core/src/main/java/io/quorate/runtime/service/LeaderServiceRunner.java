@@ -126,7 +126,7 @@ public final class LeaderServiceRunner implements LeaderService.Registration {
         if (term > 0) {
           startService(term);
         }
-      } catch (OutOfMemoryError e) {
+      } catch (OutOfMemoryError _) {
         // A failure of the service could not be logged. No other thread would change the service.
       }
     }

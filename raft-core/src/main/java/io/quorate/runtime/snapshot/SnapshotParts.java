@@ -206,7 +206,7 @@ public final class SnapshotParts {
    */
   public void close(CompletableFuture<Void> capturesEnded, CompletableFuture<Void> transfersEnded) {
     CompletableFuture<Void> writerEnded = new CompletableFuture<>();
-    CompletableFuture<?> unused = writerEnded.thenRun(() -> {
+    CompletableFuture<?> _ = writerEnded.thenRun(() -> {
       backups.keep(null);
       keeper.close(capturesEnded);
     });

@@ -40,7 +40,7 @@ public final class RestoreCheck {
     try {
       return machine.getClass().getMethod(method, parameters).getDeclaringClass()
           != StateMachine.class;
-    } catch (NoSuchMethodException | LinkageError e) {
+    } catch (NoSuchMethodException | LinkageError _) {
       return true; // Another method names a class of an optional library, or an image hides it.
     }
   }

@@ -381,7 +381,7 @@ final class QueuedWorker<T> implements Workers.Worker<T> {
       while (!hasEnded && threads.now() - limit < 0) {
         try {
           TimeUnit.NANOSECONDS.timedWait(lock, Math.max(1_000_000, limit - threads.now()));
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
           interrupted = true;
         }
       }

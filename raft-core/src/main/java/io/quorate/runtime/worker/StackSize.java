@@ -29,7 +29,7 @@ public final class StackSize {
     try {
       var options = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
       return Long.parseLong(options.getVMOption("ThreadStackSize").getValue()) << 10;
-    } catch (RuntimeException | LinkageError e) {
+    } catch (RuntimeException | LinkageError _) {
       // This is another JVM than HotSpot, or it lacks the module jdk.management.
       String line = ProcessHandle.current().info().commandLine().orElse("");
       var variables = Stream.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");

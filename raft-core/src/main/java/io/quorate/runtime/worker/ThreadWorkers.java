@@ -97,7 +97,7 @@ public final class ThreadWorkers implements Workers {
   public void await(CompletableFuture<?> future, long nanos) {
     try {
       Waits.await(future, nanos);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

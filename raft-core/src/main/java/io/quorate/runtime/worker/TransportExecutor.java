@@ -48,7 +48,7 @@ final class TransportExecutor {
     } else if (isFirst) {
       try {
         target.execute(runWaiting);
-      } catch (Throwable e) {
+      } catch (Throwable _) {
         // The transport is closed, or there is no memory.
         giveToPools();
       }
@@ -58,7 +58,7 @@ final class TransportExecutor {
   private void runWaiting() {
     try {
       WakeupBatch.run(true, scheduleWaiting);
-    } catch (OutOfMemoryError e) {
+    } catch (OutOfMemoryError _) {
       giveToPools();
     }
   }

@@ -61,7 +61,7 @@ final class WakeupBatch {
   private static @Nullable WakeupBatch current() {
     try {
       return CURRENT.get();
-    } catch (OutOfMemoryError e) {
+    } catch (OutOfMemoryError _) {
       return null; // Only the first call of a thread needs memory, and that precedes its batches.
     }
   }

@@ -209,7 +209,7 @@ final class WorkerPool {
       try {
         alarms.set(worker.alarm, time);
         return;
-      } catch (OutOfMemoryError e) {
+      } catch (OutOfMemoryError _) {
         LockSupport.parkNanos(this, MEMORY_PAUSE_NANOS);
       }
     }
@@ -229,7 +229,7 @@ final class WorkerPool {
       } else if (threads < size.max() && spare == null) {
         spare = newThread();
       }
-    } catch (Throwable e) {
+    } catch (Throwable _) {
       // The system cannot start a thread now. The other threads do the work.
     }
   }
@@ -307,7 +307,7 @@ final class WorkerPool {
   void logSurvived(Throwable failure) {
     try {
       Failures.log(log, name + " failed between two tasks, and continues", failure);
-    } catch (Throwable e) {
+    } catch (Throwable _) {
       // There is no memory for the message.
     }
   }

@@ -195,7 +195,7 @@ public final class DirectorySearch {
   private static List<Path> readable(Path path, int limit) {
     try {
       return Files.isDirectory(path) ? list(path, limit) : List.of();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return List.of();
     }
   }

@@ -122,7 +122,7 @@ public enum DiskLayout {
   private static Path target(Path path) {
     try {
       return path.toRealPath();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return path;
     }
   }
@@ -168,7 +168,7 @@ public enum DiskLayout {
     }
     try (InputStream in = Files.newInputStream(file)) {
       return new String(in.readNBytes(bytes), StandardCharsets.ISO_8859_1);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return "";
     }
   }

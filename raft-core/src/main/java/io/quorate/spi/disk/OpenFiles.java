@@ -40,7 +40,7 @@ final class OpenFiles {
       return Files.isRegularFile(file)
           ? Optional.of(Files.getAttribute(file, "unix:ino"))
           : Optional.empty();
-    } catch (IOException | UnsupportedOperationException e) {
+    } catch (IOException | UnsupportedOperationException _) {
       return Optional.empty();
     }
   }

@@ -34,7 +34,7 @@ public final class PrivateFiles {
       if (mode.retainAll(OF_OWNER)) {
         Files.setPosixFilePermissions(path, mode);
       }
-    } catch (IOException | UnsupportedOperationException e) {
+    } catch (IOException | UnsupportedOperationException _) {
       // The file system has no such modes, or another user owns the file. The data still open.
     }
   }

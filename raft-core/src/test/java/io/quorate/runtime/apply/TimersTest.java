@@ -141,7 +141,7 @@ class TimersTest {
       @Override
       public void onTime(Instant now) {
         super.onTime(now);
-        var unused = gate.close();
+        var _ = gate.close();
       }
     };
     alarms.alarms.addAll(List.of(Instant.ofEpochMilli(1), Instant.ofEpochMilli(2)));

@@ -88,7 +88,7 @@ class BusyRestartTest {
         begun.countDown();
         LockSupport.parkNanos(Duration.ofMillis(10).toNanos()); // The database is slow.
       };
-      List<CompletableFuture<Applied<String>>> unused = proposeAll(node);
+      var _ = proposeAll(node);
       begun.await();
       Thread.currentThread().interrupt();
     }

@@ -63,7 +63,7 @@ class CloseAtEveryCallTest {
     }
 
     private Optional<Integer> condition() {
-      return Optional.of(note("condition")).filter(any -> committed.endsWith("c"));
+      return Optional.of(note("condition")).filter(_ -> committed.endsWith("c"));
     }
 
     private int note(String call) {

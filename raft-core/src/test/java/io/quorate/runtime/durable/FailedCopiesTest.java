@@ -16,7 +16,7 @@ class FailedCopiesTest {
   private final Journal journal = new Journal();
 
   private void snapshot() {
-    var unused = server.node.snapshot();
+    var _ = server.node.snapshot();
     server.workers.pass(SECONDS.toNanos(1));
   }
 

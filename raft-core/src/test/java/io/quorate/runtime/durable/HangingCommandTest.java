@@ -71,7 +71,7 @@ class HangingCommandTest {
     };
     node.propose("first").join();
     for (int i = 0; i < 40; i++) {
-      var unused = node.propose(i == 30 ? "endless" : "innocent");
+      var _ = node.propose(i == 30 ? "endless" : "innocent");
     }
     hangs.join();
     long endless = journal.begun;
@@ -85,9 +85,9 @@ class HangingCommandTest {
   @DisplayName("the finding blames no entry that waits behind a query")
   void behindQuery() {
     CompletableFuture<Boolean> isReading = new CompletableFuture<>();
-    var unused = node.read(() -> isReading.complete(true) && end.join());
+    var _ = node.read(() -> isReading.complete(true) && end.join());
     isReading.join();
-    var unusedResult = node.propose("innocent");
+    var _ = node.propose("innocent");
 
     Finding finding = awaitFinding("has let commands wait");
     assertThat(finding.problem()).doesNotContain("entry");

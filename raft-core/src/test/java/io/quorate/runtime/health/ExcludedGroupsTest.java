@@ -16,7 +16,6 @@ import io.quorate.spi.LogStorage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -40,7 +39,7 @@ class ExcludedGroupsTest {
     RaftNode<String, String> node = server.lead(group, entry -> {
       throw new UncheckedIOException(new IOException("no database"));
     });
-    CompletableFuture<?> unused = node.propose("x");
+    var _ = node.propose("x");
     server.workers.runAll();
   }
 
@@ -79,7 +78,7 @@ class ExcludedGroupsTest {
   void sharedFailure() throws IOException {
     RaftNode<String, String> node = server.lead(1, Entry::command);
     storage.close();
-    CompletableFuture<?> unused = node.propose("x");
+    var _ = node.propose("x");
     server.workers.runAll();
 
     assertThat(health(1L)).returns(false, Health::live).returns(false, Health::ready);

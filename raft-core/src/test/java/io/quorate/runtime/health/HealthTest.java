@@ -98,7 +98,7 @@ class HealthTest {
   }
 
   private void awaitRecovery() {
-    var unused = awaitFindings(List::isEmpty);
+    var _ = awaitFindings(List::isEmpty);
   }
 
   /** Writes until the findings of all servers meet the condition. */
@@ -114,7 +114,7 @@ class HealthTest {
 
   private void write() {
     LockSupport.parkNanos(PAUSE_NANOS);
-    var unused = leader().node().propose(1L, Duration.ofSeconds(1));
+    var _ = leader().node().propose(1L, Duration.ofSeconds(1));
   }
 
   @Test

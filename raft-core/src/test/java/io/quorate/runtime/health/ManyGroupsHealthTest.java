@@ -14,7 +14,6 @@ import io.quorate.model.Finding;
 import io.quorate.runtime.SteppedServer;
 import java.io.IOException;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -33,7 +32,7 @@ class ManyGroupsHealthTest {
     RaftNode<String, String> node = server.lead(group, entry -> {
       throw new AssertionError(reason);
     });
-    CompletableFuture<?> unused = node.propose("x");
+    var _ = node.propose("x");
     server.workers.runAll();
   }
 

@@ -115,7 +115,7 @@ class WatchKeysTest {
   @Test
   @DisplayName("a condition with no key, or with several, runs after every change")
   void withoutOneKey() {
-    var unused = watch("other");
+    var _ = watch("other");
     var none = watch(() -> Optional.of("a").filter(words.present::contains));
     var first = watch("a", "b");
     var last = watch("b", "a");
@@ -186,7 +186,7 @@ class WatchKeysTest {
   @DisplayName("a key does not wait for a crowd of slow watches, with a key or without one")
   void passesCrowd(boolean hasKey) {
     for (int i = 0; i < 10 * Watches.MAX_PROMPT; i++) {
-      var unused = watch(() -> {
+      var _ = watch(() -> {
         if (hasKey) {
           WatchKeys.waitFor("crowd");
         }
@@ -206,7 +206,7 @@ class WatchKeysTest {
     Function<Bytes, Optional<Bytes>> condition = word -> {
       looks.add(word.toUtf8());
       WatchKeys.waitFor(word.toUtf8());
-      return Optional.of(word).filter(any -> words.present.contains(word.toUtf8()));
+      return Optional.of(word).filter(_ -> words.present.contains(word.toUtf8()));
     };
     ServedNode<String, String> own = node.served();
     ClientRequestRouter router = node.newRouter();
@@ -236,7 +236,7 @@ class WatchKeysTest {
   @Test
   @DisplayName("keys mean nothing outside the node's own calls")
   void outside() {
-    var unused = watch("a");
+    var _ = watch("a");
     looks.clear();
     WatchKeys.waitFor("a");
     WatchKeys.changed("a");

@@ -29,7 +29,7 @@ class RequestTrackerTest {
 
   private final SteppedWorkers workers = new SteppedWorkers();
   private final RequestTracker requests =
-      new RequestTracker(callbacks(), workers, new TimeoutCounter(any -> true, new RecentShare()));
+      new RequestTracker(callbacks(), workers, new TimeoutCounter(_ -> true, new RecentShare()));
 
   private CallbackExecutor callbacks() {
     Workers.Worker<Runnable> worker = workers.worker("events");

@@ -111,7 +111,7 @@ class PacedSnapshotsTest {
     RaftNode<String, String> other = server.lead(1, new Machine());
     whileWriting = () -> {
       whileWriting = () -> {};
-      CompletableFuture<?> unused = other.snapshot();
+      var _ = other.snapshot();
       while (server.workers.run("loop 1") || server.workers.run("apply 1")) {
         // The request reaches the queue of the writers, but no thread takes it.
       }
@@ -165,14 +165,14 @@ class PacedSnapshotsTest {
     RaftNode<String, String> first = adaptive.lead(0, new Machine());
     RaftNode<String, String> second = adaptive.lead(1, new Machine());
     Runnable twiceTheLimit = () -> {
-      CompletableFuture<?> unused = first.propose("x".repeat(6000));
+      var _ = first.propose("x".repeat(6000));
       adaptive.workers.pass(Duration.ofSeconds(2).toNanos());
     };
     twiceTheLimit.run();
     twiceTheLimit.run();
     assertThat(snapshots).as("room for one group").hasValue(1);
 
-    CompletableFuture<?> unused = second.snapshot();
+    var _ = second.snapshot();
     adaptive.workers.runAll();
     assertThat(snapshots).hasValue(2);
     CompletableFuture<?> applied = first.propose("x");

@@ -19,7 +19,6 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Scanner;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -67,7 +66,7 @@ class SnapshotContentTest {
     SteppedNode writing = new SteppedNode(CONFIG, MemorySnapshotStore.open(disk), new Printing());
     node = writing;
     writing.leading();
-    CompletableFuture<?> unused = writing.node.snapshot();
+    var _ = writing.node.snapshot();
     writing.workers.runAll();
 
     assertThat(MemorySnapshotStore.open(disk).list(GroupId.FIRST)).isEmpty();

@@ -88,7 +88,7 @@ class SnapshotSpaceTest {
       try {
         budget.claim(new GroupId(7), 1, FullDiskSnapshotBudget.FLOOR_BYTES + 1 + bytes, () -> true);
         return bytes;
-      } catch (IOException e) {
+      } catch (IOException _) {
         assertThat(bytes).isLessThan(2 * SIZE);
       }
     }

@@ -57,7 +57,7 @@ public final class AtomicCounter {
 
   /** Sets the value. */
   public void set(long value) {
-    long unused = getAndSet(value);
+    var _ = getAndSet(value);
   }
 
   /** Sets the value, and returns the previous one. */

@@ -109,7 +109,7 @@ public final class Candidate implements AutoCloseable {
           }
           next = news;
         }
-        boolean unused = Waits.await(next, left);
+        var _ = Waits.await(next, left);
       }
     } finally {
       session.scheduler().endWait();
@@ -165,9 +165,9 @@ public final class Candidate implements AutoCloseable {
       started = Acquisition.start(session.acquisitions(), wish);
       acquisition = started;
     }
-    CompletableFuture<?> unused = started.result.whenComplete((granted, failure) -> {
+    CompletableFuture<?> _ = started.result.whenComplete((granted, failure) -> {
       if (failure != null && started.isEnded()) {
-        CompletableFuture<?> unusedLeft = resign();
+        var _ = resign();
       } else {
         decided(granted, failure);
       }
@@ -189,7 +189,7 @@ public final class Candidate implements AutoCloseable {
       term = begun;
       announce();
     }
-    CompletableFuture<?> unused = session.keeper().whenLost(begun.lease).thenRun(() -> end(begun));
+    CompletableFuture<?> _ = session.keeper().whenLost(begun.lease).thenRun(() -> end(begun));
     session.scheduler().leaseCallbacks().execute(() -> lead(begun));
   }
 
@@ -269,7 +269,7 @@ public final class Candidate implements AutoCloseable {
     } finally {
       synchronized (monitor) {
         begun.starter = null;
-        boolean unused = Thread.interrupted();
+        var _ = Thread.interrupted();
       }
     }
   }
@@ -285,7 +285,7 @@ public final class Candidate implements AutoCloseable {
     }
     synchronized (monitor) {
       ended.stopper = null;
-      boolean unused = Thread.interrupted();
+      var _ = Thread.interrupted();
     }
     release(ended, 0);
   }
@@ -294,7 +294,7 @@ public final class Candidate implements AutoCloseable {
     synchronized (monitor) {
       ended.hasStopped = true;
     }
-    CompletableFuture<?> unused = session
+    CompletableFuture<?> _ = session
         .keeper()
         .release(ended.lease)
         .whenComplete((wasHeld, failure) -> {

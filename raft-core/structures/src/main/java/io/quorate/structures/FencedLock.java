@@ -144,7 +144,7 @@ public final class FencedLock implements Lock {
   /** Waits for the lock. An interrupt does not end the wait. */
   @Override
   public void lock() {
-    long unused = lockAndGetFence();
+    var _ = lockAndGetFence();
   }
 
   /** Waits for the lock like {@link #lock}, and returns the fencing token. */
@@ -167,7 +167,7 @@ public final class FencedLock implements Lock {
    */
   @Override
   public void lockInterruptibly() throws InterruptedException {
-    long unused = tryLockAndGetFence(Long.MAX_VALUE, TimeUnit.NANOSECONDS);
+    var _ = tryLockAndGetFence(Long.MAX_VALUE, TimeUnit.NANOSECONDS);
   }
 
   /**

@@ -110,7 +110,7 @@ public final class LockHandle implements AutoCloseable {
       throw lost();
     }
     if (session.scope().isLibraryThread()) {
-      CompletableFuture<?> unused = send(0).whenComplete((wasHeld, failure) -> {
+      CompletableFuture<?> _ = send(0).whenComplete((wasHeld, failure) -> {
         if (failure != null || !wasHeld) {
           session
               .scope()

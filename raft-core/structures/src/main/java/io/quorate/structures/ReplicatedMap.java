@@ -214,7 +214,7 @@ public final class ReplicatedMap<V> {
 
   /** Sets the value of a key. Unlike {@link #put}, it does not fetch the previous value. */
   public void set(String key, V value) {
-    boolean unused = write(key, Condition.ALWAYS, encode(value)).await();
+    var _ = write(key, Condition.ALWAYS, encode(value)).await();
   }
 
   /** Works like {@link #set}, without blocking. */

@@ -163,7 +163,7 @@ public final class Structures implements AutoCloseable {
     CompletableFuture<ProcessLease> lease = processLeases.current();
     session.scheduler().beginWait();
     try {
-      boolean unused = Waits.await(lease, Long.MAX_VALUE);
+      var _ = Waits.await(lease, Long.MAX_VALUE);
     } finally {
       session.scheduler().endWait();
     }
@@ -442,7 +442,7 @@ public final class Structures implements AutoCloseable {
 
     /** Publishes the limits even if this server itself never sends a command. */
     private static void publishLimits(NodeGroup group, Session session) {
-      CompletableFuture<?> unused = group.publishLimits().whenComplete((done, failure) -> {
+      CompletableFuture<?> _ = group.publishLimits().whenComplete((done, failure) -> {
         if (failure != null && Failures.isTransient(failure)) {
           session.scope().retryLater(() -> publishLimits(group, session));
         }

@@ -32,7 +32,7 @@ class AsyncCloseTest {
     try (Site site = new Site(place)) {
       LockHandle handle = site.subject.leasedLock("a").withAutoRenewal().acquire();
       onLibraryThread(site, () -> {
-        var unused = site.subject.map("m").withFence(handle.getFence()).setAsync("k", "v");
+        var _ = site.subject.map("m").withFence(handle.getFence()).setAsync("k", "v");
         handle.close();
         assertThat(handle.isHeld()).isFalse();
         handle.close();
@@ -93,7 +93,7 @@ class AsyncCloseTest {
 
       Mono<Long> counted = ReactiveLocks.withLock(
           lock, token -> Mono.fromFuture(counter.withFence(token).addAndGetAsync(1)));
-      assertThat(counted.map(any -> counter.get()).block(Await.LIMIT))
+      assertThat(counted.map(_ -> counter.get()).block(Await.LIMIT))
           .as("a later stage may block")
           .isOne();
       assertThat(seen.isLocked()).isFalse();

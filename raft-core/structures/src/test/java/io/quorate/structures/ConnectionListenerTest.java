@@ -119,7 +119,7 @@ class ConnectionListenerTest {
   @Test
   void theCloseEndsAllListeners() {
     Subscription subscription = process.structures.addConnectionListener(told::add);
-    var unused = process.session.beginClose(Thread.currentThread());
+    var _ = process.session.beginClose(Thread.currentThread());
 
     assertThatThrownBy(this::listen).isInstanceOf(IllegalStateException.class);
     outage(LEASE);

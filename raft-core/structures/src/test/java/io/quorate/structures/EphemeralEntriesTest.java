@@ -51,7 +51,7 @@ class EphemeralEntriesTest {
     AtomicInteger blocked = new AtomicInteger();
     List<Integer> counts = new ArrayList<>();
     for (int i = 0; i < 300; i++) {
-      var unused = lease.whenLost().thenRun(() -> {
+      var _ = lease.whenLost().thenRun(() -> {
         counts.add(blocked.incrementAndGet());
         process.advance(Duration.ZERO); // The other tasks run while this one has not returned.
         blocked.decrementAndGet();

@@ -49,7 +49,7 @@ class ForeignCodeTest {
         assertThat(ENTERED).as("calls that ran another task, %s", place).isEmpty();
       }
       try (Site site = new Site(place)) {
-        IntStream.range(0, TASKS).parallel().forEach(any -> count(site.subject));
+        IntStream.range(0, TASKS).parallel().forEach(_ -> count(site.subject));
         assertThat(site.subject.counter("sum").getAndSet(0)).isEqualTo(TASKS);
         countInTasks(site.subject, Thread::startVirtualThread);
       }
@@ -60,8 +60,7 @@ class ForeignCodeTest {
     CountDownLatch ended = new CountDownLatch(TASKS);
     pool.execute(() -> {
       for (int i = 0; i < TASKS; i++) {
-        var unused =
-            CompletableFuture.runAsync(() -> count(structures), pool).thenRun(ended::countDown);
+        var _ = CompletableFuture.runAsync(() -> count(structures), pool).thenRun(ended::countDown);
       }
     });
     assertThat(ended.await(Await.LIMIT.toSeconds() / 2, SECONDS))
@@ -120,7 +119,7 @@ class ForeignCodeTest {
 
   private static void check(String name, Executor pool, Callable<?> call) throws Exception {
     for (int i = 0; i < 200; i++) {
-      var unused = CompletableFuture.runAsync(
+      var _ = CompletableFuture.runAsync(
           () -> {
             if (CALL.get() != null) {
               ENTERED.add(CALL.get());

@@ -53,8 +53,7 @@ class FullHeapTest {
   @Test
   void aLeaseStillExpires() {
     process.isLeader = false;
-    LockHandle unused =
-        process.structures.leasedLock("a").withLease(LEASE).tryAcquire().orElseThrow();
+    var _ = process.structures.leasedLock("a").withLease(LEASE).tryAcquire().orElseThrow();
     process.advance(LEASE.plusMillis(100));
     assertThat(process.isTaken(LOCK)).isTrue();
     runWithShortage();

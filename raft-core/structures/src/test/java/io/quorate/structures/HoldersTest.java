@@ -27,7 +27,7 @@ class HoldersTest {
     process.version = 2;
     LeasedLock job = structures.leasedLock("b").withLabel("nightly").withLease(Duration.ofHours(1));
     long fence = job.acquire().getFence();
-    var unused = job.acquireAsync();
+    var _ = job.acquireAsync();
     assertThat(structures.lock("a").tryLock()).isTrue();
     structures.election("a").campaign("ann");
     process.advance(Duration.ofSeconds(10));

@@ -87,7 +87,7 @@ class IdleProcessTest {
     CompletableFuture<Void> lost = seed % 2 == 0
         ? start(lease).processLease().whenLost()
         : start(lease).leasedLock("h").withAutoRenewal().acquire().whenLost();
-    CompletableFuture<Long> lostAt = lost.thenApply(any -> process.nanos());
+    CompletableFuture<Long> lostAt = lost.thenApply(_ -> process.nanos());
     recordRenewals();
     for (int step = 0; step < 80; step++) {
       if (step == 60) {

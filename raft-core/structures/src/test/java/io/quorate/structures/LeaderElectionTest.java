@@ -35,7 +35,7 @@ class LeaderElectionTest {
   @Test
   void theNextServiceStartsAfterTheLastHasStopped() throws Exception {
     List<Optional<Leader>> seen = new CopyOnWriteArrayList<>();
-    Subscription unused = servers.leader.election("e").addListener(seen::add);
+    Subscription _ = servers.leader.election("e").addListener(seen::add);
     Await.until(() -> seen.contains(Optional.<Leader>empty()));
     Candidate ann = here.campaign("ann", recorded("ann"));
     Await.until(() -> events.contains("start ann"));
@@ -61,7 +61,7 @@ class LeaderElectionTest {
 
   @Test
   void aServiceThatThrowsPassesTheLeadershipOn() throws Exception {
-    Candidate unused = here.campaign("ann", fence -> {
+    Candidate _ = here.campaign("ann", fence -> {
       events.add("failed");
       throw new IOException("no database");
     });

@@ -161,7 +161,7 @@ record LeaseDrills(
 
   private void theLockOfADeadHolderBecomesFree() {
     SimulatedApplication holder = newRemote.get();
-    Lease unused = take(holder, "dead");
+    var _ = take(holder, "dead");
     boolean hasEntry = !host.isVersionBlocked(3);
     if (hasEntry) {
       register(holder, "dead");
@@ -233,14 +233,13 @@ record LeaseDrills(
       writes.add(counter.incrementAndGetAsync());
     }
     CompletableFuture<Boolean> release = keeper.release(lease);
-    writes.add(release.thenApply(any -> 0L));
+    writes.add(release.thenApply(_ -> 0L));
     host.runUntil(() -> writes.stream().allMatch(CompletableFuture::isDone), 4 * lease());
     assertThat(release).as("refused release: %s", place).isCompletedWithValue(true);
     assertThat(writes)
         .as("overtaken write: %s", place)
         .noneMatch(write -> write
-            .handle(
-                (any, e) -> e != null && Failures.unwrap(e) instanceof LockOwnershipLostException)
+            .handle((_, e) -> e != null && Failures.unwrap(e) instanceof LockOwnershipLostException)
             .getNow(true));
     host.count("load outlasted, " + place);
   }

@@ -208,7 +208,7 @@ class LeasedLockTest {
   @Test
   void aWaiterThatDiesGetsNoLongLease() {
     threadLock.lock();
-    var unused = elsewhere.withLease(HOUR).acquireAsync();
+    var _ = elsewhere.withLease(HOUR).acquireAsync();
     process.isDelayed = command -> !(command instanceof Command.Release);
     threadLock.unlock();
     requireFreeAfter(LEASE);

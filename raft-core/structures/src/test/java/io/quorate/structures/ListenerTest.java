@@ -122,7 +122,7 @@ class ListenerTest {
     }
     process.advance(Duration.ofSeconds(5));
     assertThat(calls).hasValue(1000);
-    var unused = process.structures.map("m").setAsync("k", "v");
+    var _ = process.structures.map("m").setAsync("k", "v");
     process.advance(Duration.ofSeconds(5));
     assertThat(calls).hasValue(2000);
     assertThat(process.mostOpenReads).isEqualTo(Poller.MAX_IN_FLIGHT);

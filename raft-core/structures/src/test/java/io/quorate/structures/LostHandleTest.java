@@ -96,7 +96,7 @@ class LostHandleTest {
         polled.add(whenLost.get());
       }
       assertThat(polled).hasSize(10_000);
-      var unused = whenLost.get().thenRun(told::incrementAndGet);
+      var _ = whenLost.get().thenRun(told::incrementAndGet);
       whenLost.get().cancel(false);
       Await.until(() -> {
         System.gc();
@@ -124,7 +124,7 @@ class LostHandleTest {
     poll(handle);
     told.add(old.remove(0).thenRun(() -> {}));
     told.add(old.remove(0).minimalCompletionStage().toCompletableFuture());
-    told.add(CompletableFuture.completedFuture(0).thenCompose(any -> old.remove(0)));
+    told.add(CompletableFuture.completedFuture(0).thenCompose(_ -> old.remove(0)));
     poll(handle);
     Await.until(() -> {
       System.gc();
@@ -143,7 +143,7 @@ class LostHandleTest {
     for (Supplier<CompletableFuture<Void>> whenLost :
         List.<Supplier<CompletableFuture<Void>>>of(handle::whenLost, lease::whenLost)) {
       CompletableFuture<Void> awaited = whenLost.get();
-      var unused = whenLost.get().thenRun(() -> wasDone.add(awaited.isDone()));
+      var _ = whenLost.get().thenRun(() -> wasDone.add(awaited.isDone()));
     }
     process.pause(Duration.ofHours(1));
     process.advance(Duration.ZERO);

@@ -41,7 +41,7 @@ class NodeGroupTest {
         .bootstrap(List.of(id))
         .start()) {
       Semaphore applier = new Semaphore(0);
-      var unused = node.read(
+      var _ = node.read(
           () -> {
             applier.acquireUninterruptibly();
             return true;

@@ -27,7 +27,7 @@ record QuorateLockProvider(Structures structures) implements ExtensibleLockProvi
 
       @Override
       protected Optional<SimpleLock> doExtend(LockConfiguration next) {
-        return Optional.of(held(next, handle)).filter(any -> handle.renew(next.getLockAtMostFor()));
+        return Optional.of(held(next, handle)).filter(_ -> handle.renew(next.getLockAtMostFor()));
       }
     };
   }

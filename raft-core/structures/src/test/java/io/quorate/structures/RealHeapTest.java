@@ -52,7 +52,7 @@ class RealHeapTest {
 
   private static void renewAndLose(VirtualProcess process) {
     FencedLock lock = process.structures.lock("a");
-    long unused = lock.lockAndGetFence();
+    var _ = lock.lockAndGetFence();
     CompletableFuture<Void> lost = lock.whenLost();
     process.advance(Duration.ZERO);
     process.beforeSchedule = shortage();
@@ -67,8 +67,7 @@ class RealHeapTest {
 
   private static void expire(VirtualProcess process) {
     process.isLeader = false;
-    LockHandle unused =
-        process.structures.leasedLock("a").withLease(LEASE).tryAcquire().orElseThrow();
+    var _ = process.structures.leasedLock("a").withLease(LEASE).tryAcquire().orElseThrow();
     process.advance(LEASE.plusMillis(100));
     process.beforeSchedule = shortage();
     process.advance(LEASE);
@@ -88,10 +87,10 @@ class RealHeapTest {
     Runnable shortage = shortage();
     time.beforeSchedule = shortage;
     // The newest stage runs first.
-    CompletableFuture<?> unused = first.exceptionally(failure -> {
+    CompletableFuture<?> _ = first.exceptionally(failure -> {
       try {
         shortage.run();
-      } catch (OutOfMemoryError e) {
+      } catch (OutOfMemoryError _) {
         // The heap stays full for the next stage.
       }
       return failure;
@@ -104,7 +103,7 @@ class RealHeapTest {
   private static void listen(VirtualProcess process) {
     var map = process.structures.map("m");
     AtomicInteger calls = new AtomicInteger();
-    Subscription unused = map.addPrefixListener("", (key, state) -> calls.incrementAndGet());
+    Subscription _ = map.addPrefixListener("", (key, state) -> calls.incrementAndGet());
     process.advance(LEASE);
     process.beforeSchedule = shortage();
     map.set("k", "v");
@@ -160,7 +159,7 @@ class RealHeapTest {
           next[0] = ballast;
           ballast = next;
         }
-      } catch (OutOfMemoryError e) {
+      } catch (OutOfMemoryError _) {
         // A smaller array may still fit.
       }
     }

@@ -163,7 +163,7 @@ class ShutdownTest {
     }
     process.log.clear();
     process.latency = Duration.ofMillis(5);
-    CompletableFuture<?> unused = closeOnAnotherThread();
+    var _ = closeOnAnotherThread();
     process.advance(MOMENT);
     assertThat(process.log).hasSize(ClaimRemover.MAX_WITHDRAWALS_IN_FLIGHT + 1);
     assertThat(lock.getQueueLength()).isZero();

@@ -97,7 +97,7 @@ final class SimulatedApplication {
             .transaction()
             .remove("none")
             .commitAsync()
-            .whenComplete((any, failure) ->
+            .whenComplete((_, failure) ->
                 later(0.1, failure == null ? this::announce : this::startRegistrations)));
   }
 
@@ -137,7 +137,7 @@ final class SimulatedApplication {
   /** Begins writes to a counter, without waiting for them. */
   void burst(int writes) {
     for (int i = 0; i < writes; i++) {
-      var unused = home.structures.counter("load").incrementAndGetAsync();
+      var _ = home.structures.counter("load").incrementAndGetAsync();
     }
   }
 
@@ -146,7 +146,7 @@ final class SimulatedApplication {
     if (random.nextInt(3) == 0) {
       later(0.5, acquisition::giveUp);
     }
-    var unused = acquire(acquisition).whenComplete((lease, failure) -> {
+    var _ = acquire(acquisition).whenComplete((lease, failure) -> {
       if (failure != null) {
         later(0.2, this::lock);
       } else {
@@ -157,8 +157,7 @@ final class SimulatedApplication {
 
   private void unlock(Lease lease) {
     burst(random.nextInt(6) == 0 ? 30 : 0);
-    var unused =
-        home.session.keeper().release(lease).whenComplete((any, e) -> later(0.2, this::lock));
+    var _ = home.session.keeper().release(lease).whenComplete((_, _) -> later(0.2, this::lock));
   }
 
   private void takeHandle() {
@@ -167,7 +166,7 @@ final class SimulatedApplication {
         .leasedLock(name.name())
         .withLease(oracle.lease.dividedBy(random.nextInt(1, 4)));
     LeasedLock lock = random.nextBoolean() ? fixed : fixed.withAutoRenewal();
-    var unused = lock.tryAcquireAsync(oracle.lease).whenComplete((granted, failure) -> {
+    var _ = lock.tryAcquireAsync(oracle.lease).whenComplete((granted, failure) -> {
       if (failure == null && granted.isPresent() && granted.get().isHeld()) {
         LockHandle handle = granted.get();
         long fence = handle.getFence();
@@ -315,7 +314,7 @@ final class SimulatedApplication {
     Duration ttl = oracle.lease.dividedBy(2);
     long sentAt = home.nanos();
     ReplicatedMap<String> map = home.structures.map(MAP);
-    var unused = map.withTtl(ttl).setAsync(key, "v").thenRun(() -> {
+    var _ = map.withTtl(ttl).setAsync(key, "v").thenRun(() -> {
       CompletableFuture<Subscription> own = new CompletableFuture<>();
       own.complete(map.addListener(key, state -> {
         if (!state.isPresent()) {

@@ -86,7 +86,7 @@ final class SimulatedSession implements Group, Scheduler {
   public CompletableFuture<Optional<Result>> watch(Question.Watch watch, Duration timeout) {
     var bytes = process.watch(Formats.WATCH.question().encode(watch), timeout);
     var answer = bytes.thenApply(found -> found.map(Formats.RESULTS::decode));
-    var unused = answer.whenComplete((any, failure) -> bytes.cancel(false));
+    var _ = answer.whenComplete((_, failure) -> bytes.cancel(false));
     return answer;
   }
 

@@ -52,7 +52,7 @@ class ThreadLimitTest {
       free.join();
     });
     Await.until(() -> heard.contains("old"));
-    var unused = candidate.resign();
+    var _ = candidate.resign();
     Await.until(() -> services.get() == 0);
 
     assertThat(site.server.leasedLock("a").release(handle.getFence())).isTrue();

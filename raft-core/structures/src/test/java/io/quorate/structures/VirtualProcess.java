@@ -240,7 +240,7 @@ final class VirtualProcess implements Group, Scheduler {
     Runnable look =
         () -> machine.answerIfChanged(watch).ifPresent(now -> change.complete(Optional.of(now)));
     watches.add(look);
-    var unused = change.whenComplete((any, failure) -> watches.remove(look));
+    var _ = change.whenComplete((_, failure) -> watches.remove(look));
     look.run();
     if (endsWatches) {
       schedule(() -> change.complete(Optional.empty()), timeout.toNanos());

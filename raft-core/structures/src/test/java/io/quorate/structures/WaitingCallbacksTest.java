@@ -32,10 +32,9 @@ class WaitingCallbacksTest {
           CompletableFuture<?> ofAnotherThread = shared.join();
           switch (how) {
             case "join" ->
-              map.addPrefixListener("p", (key, any) -> {}).whenReady().join();
+              map.addPrefixListener("p", (key, _) -> {}).whenReady().join();
             case "allOf" ->
-              CompletableFuture.allOf(map.addListener("p", any -> {}).whenReady())
-                  .join();
+              CompletableFuture.allOf(map.addListener("p", _ -> {}).whenReady()).join();
             case "shared" -> ofAnotherThread.thenRun(() -> {}).join();
             default -> map.watch("written", 0, Duration.ofHours(1)).join();
           }

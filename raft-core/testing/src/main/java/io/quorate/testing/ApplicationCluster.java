@@ -159,7 +159,7 @@ public final class ApplicationCluster<A> implements AutoCloseable {
   }
 
   private ServerProcess<A> launch(NodeId id) {
-    ServerDisks own = disks.computeIfAbsent(id, any -> new ServerDisks());
+    ServerDisks own = disks.computeIfAbsent(id, _ -> new ServerDisks());
     ServerProcess<A> process;
     try {
       process = own.open(transports.create(id, requireNonNull(addresses.get(id))), links);

@@ -29,7 +29,7 @@ final class BlockingServices {
     return leadership -> {
       // Only another thread can speak while the service waits for a latch or a queue.
       CompletableFuture<Boolean> returned = new CompletableFuture<>();
-      var unused = returned.orTimeout(HANG_SECONDS, TimeUnit.SECONDS).exceptionally(timeout -> {
+      var _ = returned.orTimeout(HANG_SECONDS, TimeUnit.SECONDS).exceptionally(timeout -> {
         LOG.warn("the start of a leader service has not returned. {}", MESSAGE);
         return false;
       });

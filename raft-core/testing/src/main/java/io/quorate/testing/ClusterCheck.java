@@ -156,7 +156,7 @@ final class ClusterCheck<C, R, S extends StateMachine<C, R>> {
               index,
               new Entry<>(
                   index, entry.term(), Instant.ofEpochMilli(entry.time()), command, version));
-        } catch (RuntimeException e) {
+        } catch (RuntimeException _) {
           // The command has failed in the codec, so no state machine has got it.
         }
       }
@@ -184,7 +184,7 @@ final class ClusterCheck<C, R, S extends StateMachine<C, R>> {
         Changes<C> changes = cluster.await(node.changes(next, FEED_TIMEOUT));
         commands.addAll(changes.entries());
         next = Math.max(next + 1, changes.next());
-      } catch (CompactedException e) {
+      } catch (CompactedException _) {
         isCompacted = true;
         check.note("the log is compacted, so no command was replayed");
         return List.of();

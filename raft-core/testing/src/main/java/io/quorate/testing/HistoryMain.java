@@ -131,10 +131,10 @@ public final class HistoryMain {
     } catch (HistoryFormatException e) {
       out.println("ERROR " + file + ":" + e.line() + ": " + e.getMessage());
       return 2;
-    } catch (CharacterCodingException e) {
+    } catch (CharacterCodingException _) {
       out.println("ERROR " + file + ": not UTF-8");
       return 2;
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       errors.println("cannot read " + file + ": there is no such file");
       return 2;
     } catch (IOException e) {

@@ -192,7 +192,7 @@ public final class Simulation<C, R, S extends StateMachine<C, R>> {
         failure.property().id(),
         repeated.orElse(failure).what());
     return repeated
-        .map(any -> new Shrinker(runner, plan, failure, MAX_SHRINKING_RUNS, shrinkingCpu).shrink())
+        .map(_ -> new Shrinker(runner, plan, failure, MAX_SHRINKING_RUNS, shrinkingCpu).shrink())
         .flatMap(smallest ->
             again(runner, smallest, failure).map(again -> report(smallest, again, again.what())))
         .orElseGet(() -> report(plan, failure, failure.what() + NOT_REPEATABLE));

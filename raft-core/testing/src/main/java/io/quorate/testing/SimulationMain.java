@@ -91,7 +91,7 @@ public final class SimulationMain {
       return new SimulationMain(SimulationOptions.parse(arguments), out, err).run();
     } catch (NoSuchFileException e) {
       return misused("there is no file " + e.getMessage(), err);
-    } catch (CharacterCodingException e) {
+    } catch (CharacterCodingException _) {
       return misused("the plan is not UTF-8", err);
     } catch (IllegalArgumentException | PlanException | IOException e) {
       return misused(e.getMessage(), err);
@@ -185,7 +185,7 @@ public final class SimulationMain {
   private void take(Playing next) throws IOException {
     try {
       take(next.plan(), next.replay(), next.played().get());
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted");
     } catch (ExecutionException e) {

@@ -52,7 +52,7 @@ final class StateChecks {
       typed.reportMistakes(mistake -> first = first == null ? new AssertionError(mistake) : first);
       typed.reportQueries((index, query) -> {
         if (queryCount < MAX_QUERIES
-            && queries.computeIfAbsent(index, any -> new LinkedHashSet<>()).add(query)) {
+            && queries.computeIfAbsent(index, _ -> new LinkedHashSet<>()).add(query)) {
           queryCount++;
         }
       });
@@ -77,7 +77,7 @@ final class StateChecks {
       failure.ifPresent(cause -> {
         note(server, cause);
         // The finding takes two failures.
-        var unused = server.node.snapshot().exceptionallyCompose(refusal -> server.node.snapshot());
+        var _ = server.node.snapshot().exceptionallyCompose(refusal -> server.node.snapshot());
       });
       return failure.isPresent();
     });
@@ -122,7 +122,7 @@ final class StateChecks {
               || !isInMemory(machine)
           ? StateMachine.NO_DIGEST
           : machine.digest();
-    } catch (Throwable e) {
+    } catch (Throwable _) {
       return StateMachine.NO_DIGEST; // The server logs that itself.
     }
   }

@@ -128,7 +128,7 @@ final class TestServers<C, R, S extends StateMachine<C, R>> {
     }
     SteppedState<C, R, S> opened = stateFiles
         .computeIfAbsent(
-            id, any -> new CrashingFiles(onDisk.directory().resolve(id.value()), random.split()))
+            id, _ -> new CrashingFiles(onDisk.directory().resolve(id.value()), random.split()))
         .open(onDisk.opener());
     return new State<>(opened.machine(), opened);
   }
@@ -194,7 +194,7 @@ final class TestServers<C, R, S extends StateMachine<C, R>> {
   }
 
   private Disks disks(NodeId id) {
-    return disks.computeIfAbsent(id, any -> new Disks());
+    return disks.computeIfAbsent(id, _ -> new Disks());
   }
 
   /** Returns the wall clock that all servers share. */

@@ -43,7 +43,7 @@ final class VirtualFuture<T> extends CompletableFuture<T> {
     Duration expected = wait.compareTo(LONGEST_WATCH) < 0 ? wait : LONGEST_WATCH;
     VirtualFuture<T> virtual =
         new VirtualFuture<>(cluster, TestCluster.WAIT_TIMEOUT.plus(expected), future);
-    CompletableFuture<?> unused = future.whenComplete((result, failure) -> {
+    CompletableFuture<?> _ = future.whenComplete((result, failure) -> {
       if (failure == null) {
         virtual.complete(result);
       } else {

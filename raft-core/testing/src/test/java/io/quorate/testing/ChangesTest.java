@@ -124,7 +124,7 @@ class ChangesTest {
         for (int i = 0; i < 20; i++) {
           NodeId server = servers.get(random.nextInt(servers.size()));
           String command = (i % 9 == 8 ? "bad " : "good ") + round + "." + i;
-          CompletableFuture<?> unused = cluster.node(server).propose(command);
+          var _ = cluster.node(server).propose(command);
           if (i % 5 == 0) {
             cluster.advance(Duration.ofMillis(random.nextInt(10)));
           }

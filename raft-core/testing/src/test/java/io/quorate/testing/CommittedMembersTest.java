@@ -29,7 +29,7 @@ class CommittedMembersTest {
       var before = isolated.committedConfiguration();
 
       cluster.isolate(isolated.id());
-      var unused = isolated.change(change -> change.addLearner(added));
+      var _ = isolated.change(change -> change.addLearner(added));
       cluster.advance(Duration.ofSeconds(30));
       assertThat(isolated.status().configuration().isMember(added)).isTrue();
       assertThat(isolated.status().configurationCommitted()).isFalse();

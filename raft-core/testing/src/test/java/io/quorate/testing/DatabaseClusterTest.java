@@ -156,7 +156,7 @@ class DatabaseClusterTest {
     add(30);
     cluster.stateMachine(leader).isStrict = true;
     cluster.stateMachine(follower).isStrict = true;
-    CompletableFuture<?> unused = cluster.node(other).propose(100L); // It has a session.
+    var _ = cluster.node(other).propose(100L); // It has a session.
     cluster.runUntil(() -> cluster.node(leader).status().stalledIndex() > 0);
     cluster.crash(other);
     cluster.heal();
@@ -279,7 +279,7 @@ class DatabaseClusterTest {
     Sum sum = cluster.stateMachine(follower);
     ArrayDeque<Runnable> executor = new ArrayDeque<>();
     var node = cluster.node(follower);
-    CompletableFuture<?> unused = node.readOn(executor::add, () -> {
+    CompletableFuture<?> _ = node.readOn(executor::add, () -> {
       node.close();
       cluster.advance(Duration.ofSeconds(1));
       return sum.calls.add("read");

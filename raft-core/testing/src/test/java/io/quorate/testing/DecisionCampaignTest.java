@@ -112,7 +112,7 @@ class DecisionCampaignTest {
     cluster.advance(Duration.ofSeconds(3));
     long index = cluster.propose(DISPUTED).index();
     failing.forEach(server -> cluster.cut(server, leader));
-    var unused =
+    var _ =
         cluster.node(leader).changeUnchecked(change -> change.remove(removed).simple());
     cluster.advance(Duration.ofMillis(100));
     cluster.crash(leader);

@@ -205,7 +205,7 @@ class FinishUpgradeTest {
       cluster.crash(absent);
     }
     Map<String, CompletableFuture<Applied<String>>> calls = new LinkedHashMap<>();
-    var unused = cluster.node(running.get(random.nextInt(running.size()))).finishUpgrade();
+    var _ = cluster.node(running.get(random.nextInt(running.size()))).finishUpgrade();
     for (int step = random.nextInt(30); step > 0; step--) {
       NodeId asked = running.get(random.nextInt(running.size()));
       calls.put("call-" + step, cluster.node(asked).propose("call-" + step));

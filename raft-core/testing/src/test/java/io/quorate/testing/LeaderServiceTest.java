@@ -98,7 +98,7 @@ class LeaderServiceTest {
       followers.forEach(from -> cluster.network().throttle(from, old, 8000));
       for (int i = 0; i < 100 && running.size() < 2; i++) {
         for (NodeId follower : followers) {
-          var unused = cluster.node(follower).propose("x".repeat(8000));
+          var _ = cluster.node(follower).propose("x".repeat(8000));
         }
         cluster.advance(Duration.ofMillis(200));
       }

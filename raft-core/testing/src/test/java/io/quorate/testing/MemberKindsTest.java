@@ -282,7 +282,7 @@ class MemberKindsTest {
     long term = leader().status().term();
     for (NodeId id : List.of(N1, N2, N3)) {
       servers.server(id).hang("apply", ofHours(1));
-      CompletableFuture<?> unused = servers.node(id).read(() -> 7);
+      CompletableFuture<?> _ = servers.node(id).read(() -> 7);
     }
     servers.pass(ofSeconds(15));
     assertThat(leader().status().term()).isEqualTo(term + 1);

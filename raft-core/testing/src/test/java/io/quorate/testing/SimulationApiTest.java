@@ -277,7 +277,7 @@ final class SimulationApiTest {
     long alone = simulation.run().events();
     assertThatCode(() -> assertThat(
                 Campaigns.size(List.of(1, 2), List.of(1, 2, 3, 4)).parallelStream()
-                    .map(any -> simulation.run().events())
+                    .map(_ -> simulation.run().events())
                     .distinct()
                     .toList())
             .containsExactly(alone))

@@ -26,7 +26,7 @@ final class SimulationFindsHooksTest {
 
   /** Returns the failure of a run, without the search for a smaller plan. */
   static <S extends StateMachine<Long, Long>> String failureOf(Workload<Long, Long, S> workload) {
-    return new PlanRunner<Long, Long, S>(any -> workload)
+    return new PlanRunner<Long, Long, S>(_ -> workload)
         .play(PlanGenerator.generate(SEED, 3), new Tally(), new Trace())
         .map(PlanRunner.Failure::what)
         .orElse("nothing found");

@@ -264,7 +264,7 @@ class SlowLinksTest {
   void leaderDies() {
     start(RaftConfig.builder(), 0);
     throttleAll(200 * KB);
-    CompletableFuture<?> unused = cluster.node(N1).propose(command(2000 * KB));
+    var _ = cluster.node(N1).propose(command(2000 * KB));
     cluster.advance(Duration.ofSeconds(3));
     long term = cluster.latestTermLed();
 

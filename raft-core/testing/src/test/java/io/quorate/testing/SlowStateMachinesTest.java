@@ -61,7 +61,7 @@ class SlowStateMachinesTest {
   private void burst(int each, NodeId... callers) {
     for (int i = 0; i < each; i++) {
       for (NodeId caller : callers) {
-        CompletableFuture<?> unused = servers.node(caller).propose(0L);
+        var _ = servers.node(caller).propose(0L);
       }
     }
     servers.pass(Duration.ofSeconds(6));

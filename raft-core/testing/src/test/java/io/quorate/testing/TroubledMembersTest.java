@@ -53,7 +53,7 @@ class TroubledMembersTest {
         .hasMessageContaining("the voters [n1, n3] need [n3]");
     assertThat(servers.await(node.propose(1L)).result()).isEqualTo(2);
 
-    CompletableFuture<?> unused = node.changeUnchecked(change -> change.remove(N2));
+    CompletableFuture<?> _ = node.changeUnchecked(change -> change.remove(N2));
     servers.pass(Duration.ofMillis(200));
     assertThat(servers.node(N1).status().configuration().voters()).containsExactly(N1, N3);
   }

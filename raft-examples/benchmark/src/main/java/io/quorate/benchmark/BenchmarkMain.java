@@ -110,9 +110,9 @@ public final class BenchmarkMain implements Callable<Integer> {
     try {
       // Unlike readString, this leaves a binary file to the check of the header.
       return Results.parse(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       throw wrong("--report " + file + " does not exist");
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw wrong("--report " + file + " is not a readable file");
     } catch (IllegalArgumentException e) {
       throw wrong("--report " + file + " is not a results file: " + e.getMessage());
@@ -177,7 +177,7 @@ public final class BenchmarkMain implements Callable<Integer> {
   private Path outputFile(String name) {
     try {
       return Files.createDirectories(out).resolve(name);
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw wrong(
           "--out " + out + " cannot be a directory: a file is in the way, or it is not writable");
     }

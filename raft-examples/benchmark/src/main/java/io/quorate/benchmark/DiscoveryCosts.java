@@ -138,7 +138,7 @@ public final class DiscoveryCosts implements AutoCloseable {
     for (int kill = 0; kill < kills; kill++) {
       ChildJvm<Structures> instance = start(client);
       instance.call(DiscoveryCosts::register);
-      var unused = awaitNotice(System.nanoTime(), onServer, remote);
+      var _ = awaitNotice(System.nanoTime(), onServer, remote);
       // Spreads the kills over the time between two renewals.
       Thread.sleep(lease.toMillis() / 4 * kill / kills);
       long killedAt = System.nanoTime();

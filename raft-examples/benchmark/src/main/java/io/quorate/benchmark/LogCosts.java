@@ -102,7 +102,7 @@ public final class LogCosts {
   }
 
   private void run(long commands, int toRead) throws IOException {
-    Heap unused = heap(); // The first measurement loads classes and frees the compiler.
+    var _ = heap(); // The first measurement loads classes and frees the compiler.
     long written = write(commands);
     long withoutLog = heap().bytes();
     long before = counter("rchar");

@@ -69,7 +69,7 @@ final class PartRunner {
       List<Load> loads = part.loads(stage, options, baselineRate());
       if (stage != Stage.MAIN && stage != Stage.BACKUP && !options.warmUp(part).isZero()) {
         // The warm-up has not run these loads.
-        var unused = measureRound(turn, loads.get(0), 0);
+        var _ = measureRound(turn, loads.get(0), 0);
       }
       measure(turn, loads, checkpoint);
     }

@@ -145,7 +145,7 @@ public final class ScenarioMain {
     } catch (SyntaxException e) {
       unreadable++;
       out.println("ERROR " + file + ":" + e.line() + ":" + e.column() + ": " + e.getMessage());
-    } catch (CharacterCodingException e) {
+    } catch (CharacterCodingException _) {
       unreadable++;
       out.println("ERROR " + file + ": not UTF-8");
     } catch (IOException e) {

@@ -134,7 +134,7 @@ final class Program implements AutoCloseable {
     process.close();
     try {
       reader.join();
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

@@ -85,7 +85,7 @@ final class RandomSql {
           ? String.valueOf(random.nextInt(Integer.parseInt(name)))
           : expand(pick(choices(name)));
       return Matcher.quoteReplacement(
-          reference.group(1).isEmpty() ? choice : repeated.computeIfAbsent(name, any -> choice));
+          reference.group(1).isEmpty() ? choice : repeated.computeIfAbsent(name, _ -> choice));
     });
   }
 

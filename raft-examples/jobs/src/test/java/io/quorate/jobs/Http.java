@@ -41,7 +41,7 @@ final class Http {
     }
     try {
       return CLIENT.send(request.build(), BodyHandlers.ofString());
-    } catch (IOException e) {
+    } catch (IOException _) {
       return null;
     }
   }

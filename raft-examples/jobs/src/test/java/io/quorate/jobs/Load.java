@@ -69,7 +69,7 @@ final class Load implements AutoCloseable {
 
   private void submit(int server, String key) throws IOException, InterruptedException {
     long id = send(server, "/jobs", Http.submit("load", key, 2), key).get("id").asLong();
-    assertThat(acknowledged.computeIfAbsent(key, unused -> id)).as(key).isEqualTo(id);
+    assertThat(acknowledged.computeIfAbsent(key, _ -> id)).as(key).isEqualTo(id);
   }
 
   JsonNode send(int server, String path, @Nullable String json, String key)

@@ -37,7 +37,7 @@ final class LiveDemo {
     Runtime.getRuntime().addShutdownHook(new Thread(tool::destroy));
     ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     try {
-      var unused =
+      var _ =
           timer.scheduleAtFixedRate(this::add, 0, 1_000_000_000 / perSecond, TimeUnit.NANOSECONDS);
       String address = tool.inputReader().readLine();
       if (address == null) {
@@ -73,7 +73,7 @@ final class LiveDemo {
 
   private void add() {
     if (places.tryAcquire()) {
-      var unused = client.propose(1L).whenComplete((applied, failure) -> places.release());
+      var _ = client.propose(1L).whenComplete((applied, failure) -> places.release());
     }
   }
 

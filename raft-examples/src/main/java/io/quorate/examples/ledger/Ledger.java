@@ -54,7 +54,7 @@ final class Ledger {
       ledger.requireFunds(account, cents);
       Instant until = context.time().plus(time);
       ledger.add(account, -cents);
-      ledger.holds.computeIfAbsent(until, any -> new ArrayList<>()).add(new Held(account, cents));
+      ledger.holds.computeIfAbsent(until, _ -> new ArrayList<>()).add(new Held(account, cents));
       return until;
     }
   }

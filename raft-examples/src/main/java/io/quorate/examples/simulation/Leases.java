@@ -43,7 +43,7 @@ final class Leases implements StateMachine<Acquire, Boolean> {
    * same lease ends at a different time on each server, and their results may differ.
    */
   static Leases byClockOfServer() {
-    return new Leases(any -> nanosSince1970());
+    return new Leases(_ -> nanosSince1970());
   }
 
   /** Returns a correct table. It takes the time from the command, which is equal on all servers. */

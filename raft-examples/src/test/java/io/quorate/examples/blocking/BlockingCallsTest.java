@@ -189,7 +189,7 @@ class BlockingCallsTest {
   @EnumSource
   void anInterruptedCommandHasAnUnknownOutcome(Route route) throws Exception {
     BlockingCaller<Tally> tally = caller(route).blocking();
-    var unused = holdApply(route);
+    var _ = holdApply(route);
     assertThat(interrupted(() -> tally.callOnce("key", new Add(5))))
         .isInstanceOf(OutcomeUnknownException.class)
         .hasStackTraceContaining("BlockingCaller.callOnce");
@@ -204,7 +204,7 @@ class BlockingCallsTest {
     BlockingCaller<Tally> tally = caller(route).blocking();
     assertThat(interrupted(() -> tally.watchUntilPresent(new AtLeast(1), Duration.ofHours(1))))
         .isInstanceOf(CancellationException.class);
-    var unused = holdApply(route);
+    var _ = holdApply(route);
     assertThat(interrupted(() -> tally.query(new Sum()))).isInstanceOf(CancellationException.class);
   }
 }

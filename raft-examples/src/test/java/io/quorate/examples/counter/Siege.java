@@ -104,9 +104,9 @@ final class Siege {
       while (!over) {
         try (HostilePeer peer = new HostilePeer(address(server))) {
           run(attack, peer);
-        } catch (IOException e) {
+        } catch (IOException _) {
           // The server has closed the connection, as it should.
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
           return;
         }
         // Peers that connect without a pause would only take the processors from the servers.

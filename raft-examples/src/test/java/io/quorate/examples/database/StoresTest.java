@@ -121,8 +121,7 @@ class StoresTest {
     server.propose(Change.put("name", "Ada"));
     CompletableFuture<Boolean> held = new CompletableFuture<>();
     CompletableFuture<Boolean> committed = new CompletableFuture<>();
-    var unused =
-        server.node.read(() -> held.complete(true) && committed.join(), ReadConsistency.LOCAL);
+    var _ = server.node.read(() -> held.complete(true) && committed.join(), ReadConsistency.LOCAL);
     held.join();
     long last = server.node.status().lastIndex();
     var before = server.node.propose(List.of(Change.add("count", 1)));

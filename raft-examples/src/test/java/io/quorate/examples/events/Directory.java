@@ -34,7 +34,7 @@ final class Directory {
     @Override
     public Instant apply(Directory directory, CommandContext context) {
       Instant until = context.time().plusSeconds(15);
-      directory.due.computeIfAbsent(until, any -> new ArrayList<>()).add(host);
+      directory.due.computeIfAbsent(until, _ -> new ArrayList<>()).add(host);
       if (directory.expiries.put(host, until) == null) {
         context.emit(new Up(host));
       }

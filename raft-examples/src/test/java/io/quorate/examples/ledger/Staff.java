@@ -24,7 +24,7 @@ final class Staff {
   transient Settings settings;
 
   void index(Person person) { // Commands call it too.
-    byTeam.computeIfAbsent(person.team(), any -> new TreeSet<>()).add(person.name());
+    byTeam.computeIfAbsent(person.team(), _ -> new TreeSet<>()).add(person.name());
   }
 
   record Settings(int maxPeople) {}

@@ -101,8 +101,7 @@ class ClassNamesTest {
       }
     });
     String text = code.toString();
-    types.forEach(
-        type -> declared.computeIfAbsent(type, any -> new ArrayList<>()).add(text));
+    types.forEach(type -> declared.computeIfAbsent(type, _ -> new ArrayList<>()).add(text));
   }
 
   private boolean exists(Matcher name) {

@@ -52,7 +52,7 @@ class ReadmeProgramTest {
   private void save() throws IOException {
     List<String> blocks = CodeBlocks.shownBy("README.md");
     assertThat(blocks).hasSize(1);
-    String code = ADDRESS.matcher(blocks.get(0)).replaceAll(any -> LoopbackPorts.reserveAddress());
+    String code = ADDRESS.matcher(blocks.get(0)).replaceAll(_ -> LoopbackPorts.reserveAddress());
     Files.writeString(directory.resolve("Shop.java"), code);
   }
 

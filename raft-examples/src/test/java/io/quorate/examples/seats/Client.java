@@ -26,7 +26,7 @@ record Client(int port) {
 
   /** Waits until the server can answer a read of this path. */
   void await(String path) {
-    var unused = Await.value(() -> call("GET " + path, ""), answer -> answer.statusCode() == 200);
+    var _ = Await.value(() -> call("GET " + path, ""), answer -> answer.statusCode() == 200);
   }
 
   private HttpResponse<String> call(String request, String body)

@@ -78,7 +78,7 @@ final class Pod implements AutoCloseable {
   private boolean isReady() throws InterruptedException {
     try {
       return probe.status("GET /ready", "") == 200;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false; // The server does not listen yet.
     }
   }

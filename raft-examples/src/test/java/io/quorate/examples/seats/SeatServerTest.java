@@ -88,8 +88,7 @@ class SeatServerTest {
     for (Client probe : probes) {
       assertThat(probe.status("GET /live", "")).isEqualTo(200);
       // A pause of the machine causes findings, which pass.
-      var unused =
-          Await.value(() -> probe.get("/status"), status -> status.contains("\"findings\":[]"));
+      var _ = Await.value(() -> probe.get("/status"), status -> status.contains("\"findings\":[]"));
     }
   }
 
@@ -105,6 +104,6 @@ class SeatServerTest {
   void theLeaderRemovesExpiredReservations() throws Exception {
     start(1, Duration.ofMillis(1));
     assertThat(clients.get(0).status("PUT /seats/A1", "ann")).isEqualTo(200);
-    var unused = Await.value(() -> clients.get(0).get("/seats"), String::isBlank);
+    var _ = Await.value(() -> clients.get(0).get("/seats"), String::isBlank);
   }
 }

@@ -153,7 +153,7 @@ class BankBenchmark {
       int source = random.nextInt(1, accounts + 1);
       int other = (source + random.nextInt(accounts - 1)) % accounts + 1;
       callers.acquire();
-      var unused = row.target()
+      var _ = row.target()
           .transfer(
               "transfer " + source + " " + other + " " + (isViolation ? 2 * BankFiles.BALANCE : 1))
           .whenComplete((result, failure) -> {

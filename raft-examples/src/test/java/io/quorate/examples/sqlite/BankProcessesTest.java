@@ -81,7 +81,7 @@ class BankProcessesTest {
         until(() ->
             node.health().ready() && node.status().configuration().voters().size() == 3);
         System.out.println("SERVING");
-        until(() -> node.read(() -> bank.balance(0)).exceptionally(e -> 0L).join() == 1);
+        until(() -> node.read(() -> bank.balance(0)).exceptionally(_ -> 0L).join() == 1);
         System.out.println("FINISHED");
         System.in.readAllBytes();
       }

@@ -93,7 +93,7 @@ final class BatchReader {
     boolean next() {
       try {
         return rest.hasRemaining() && readOperation();
-      } catch (BufferUnderflowException | IllegalArgumentException e) {
+      } catch (BufferUnderflowException | IllegalArgumentException _) {
         return false;
       }
     }

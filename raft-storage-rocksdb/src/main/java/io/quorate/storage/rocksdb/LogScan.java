@@ -89,7 +89,7 @@ final class LogScan {
               + Arrays.toString(key));
         }
         group = new GroupId(ByteBuffer.wrap(key).getLong());
-        readMeta(groups.computeIfAbsent(group, any -> new Meta()), group, key[8], records.value());
+        readMeta(groups.computeIfAbsent(group, _ -> new Meta()), group, key[8], records.value());
       }
       records.status();
     } catch (RocksDBException e) {

@@ -47,7 +47,7 @@ final class MissingFiles {
       missing = gone.isEmpty()
           ? missingWal()
           : needed().stream().filter(gone::contains).findFirst().orElse(null);
-    } catch (IOException | UncheckedIOException e) {
+    } catch (IOException | UncheckedIOException _) {
       // A lack of file descriptors, for example, says nothing about the files.
     }
   }
@@ -67,7 +67,7 @@ final class MissingFiles {
             Object key = Files.readAttributes(file, BasicFileAttributes.class).fileKey();
             found.put(
                 Long.valueOf(name.replace(".log", "")), Objects.requireNonNullElse(key, name));
-          } catch (NoSuchFileException e) {
+          } catch (NoSuchFileException _) {
             // The comparison below decides whether that matters.
           }
         }

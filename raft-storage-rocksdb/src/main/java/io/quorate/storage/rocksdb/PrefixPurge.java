@@ -66,7 +66,7 @@ final class PrefixPurge implements AutoCloseable {
   private void runLater(Runnable task) {
     try {
       executor.execute(task);
-    } catch (OutOfMemoryError e) {
+    } catch (OutOfMemoryError _) {
       // The next purge of a group covers the entries of this one too.
     }
   }
@@ -124,7 +124,7 @@ final class PrefixPurge implements AutoCloseable {
 
   /** Records that the base of a log moved back. Must be called within {@link #exclusively}. */
   void baseMovedBack(GroupId group, long index) {
-    purgedThrough.computeIfPresent(group, (any, through) -> Math.min(through, index));
+    purgedThrough.computeIfPresent(group, (_, through) -> Math.min(through, index));
   }
 
   /** Records that a group was removed. Must be called within {@link #exclusively}. */
@@ -145,7 +145,7 @@ final class PrefixPurge implements AutoCloseable {
     while (!ended) {
       try {
         ended = executor.awaitTermination(1, TimeUnit.MINUTES);
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         interrupted = true;
       }
     }

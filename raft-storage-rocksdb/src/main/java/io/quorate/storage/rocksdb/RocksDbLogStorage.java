@@ -395,7 +395,7 @@ public final class RocksDbLogStorage implements LogStorage {
     thread.setDaemon(true);
     try {
       thread.start();
-    } catch (OutOfMemoryError e) {
+    } catch (OutOfMemoryError _) {
       // No thread can start, and the directory must not stay locked.
       boolean wasInterrupted = Thread.interrupted();
       task.run();

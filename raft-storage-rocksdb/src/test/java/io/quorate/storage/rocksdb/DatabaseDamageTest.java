@@ -86,7 +86,7 @@ class DatabaseDamageTest {
         try {
           verify(damaged, LAST);
           harmless++;
-        } catch (IOException e) {
+        } catch (IOException _) {
           refused++;
         }
       }

@@ -77,7 +77,7 @@ class PrefixPurgeTest {
         }
       }
       // 18,000,000 bytes were written.
-      var unused = Await.value(this::tableBytes, bytes -> bytes <= 10_000_000);
+      var _ = Await.value(this::tableBytes, bytes -> bytes <= 10_000_000);
     }
   }
 

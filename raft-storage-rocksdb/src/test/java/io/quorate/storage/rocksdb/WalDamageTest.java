@@ -219,7 +219,7 @@ class WalDamageTest {
       }
       try (LogStorage storage = RocksDbLogStorage.open(damaged)) {
         assertThat(storage.recover(G)).contains(written);
-      } catch (CorruptLogException e) {
+      } catch (CorruptLogException _) {
         refused++;
       }
     }

@@ -60,7 +60,7 @@ class EmbeddingTest {
     try {
       return ModuleFinder.of(part).findAll().stream()
           .anyMatch(module -> module.descriptor().name().matches(pattern));
-    } catch (FindException e) {
+    } catch (FindException _) {
       return false; // Some libraries of the tests cannot be modules.
     }
   }

@@ -51,7 +51,7 @@ class LastServersTest {
     NodeId id = NodeId.of("w");
     String address = TestServers.freeAddress();
     try (RaftNode<Void, Void> witness = RaftNode.witness()
-        .clients(Codec.of(nothing -> Bytes.EMPTY, bytes -> null))
+        .clients(Codec.of(_ -> Bytes.EMPTY, bytes -> null))
         .transport(NettyTransport.builder(TestServers.CLUSTER, id)
             .trustedNetwork()
             .listen(address)

@@ -203,7 +203,7 @@ final class TestServers implements AutoCloseable {
   }
 
   void awaitHealth() {
-    var unused = Await.value(nodes.values(), () -> run("status"), run -> run.code() == 0);
+    var _ = Await.value(nodes.values(), () -> run("status"), run -> run.code() == 0);
   }
 
   void stopAll() {
@@ -242,7 +242,7 @@ final class TestServers implements AutoCloseable {
   }
 
   String address(String id) {
-    return addresses.computeIfAbsent(id, any -> freeAddress());
+    return addresses.computeIfAbsent(id, _ -> freeAddress());
   }
 
   Path directory(String id) {

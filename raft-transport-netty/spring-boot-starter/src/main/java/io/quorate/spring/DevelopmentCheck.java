@@ -29,7 +29,7 @@ final class DevelopmentCheck {
     if (machine instanceof JsonStateMachine || machine instanceof TypedStateMachine) {
 
       StateMachine<?, ?> json = (StateMachine<?, ?>) machine;
-      var unused = node.readWhen(() -> failureOf(json), Duration.ofHours(1))
+      var _ = node.readWhen(() -> failureOf(json), Duration.ofHours(1))
           .whenComplete((found, failure) -> {
             if (failure == null && found.isPresent()) {
               report(node, json, found.get());
@@ -57,6 +57,6 @@ final class DevelopmentCheck {
         machine.getClass().getName(),
         cause.getMessage());
     // The finding takes two failures.
-    var unused = node.snapshot().exceptionallyCompose(refusal -> node.snapshot());
+    var _ = node.snapshot().exceptionallyCompose(refusal -> node.snapshot());
   }
 }

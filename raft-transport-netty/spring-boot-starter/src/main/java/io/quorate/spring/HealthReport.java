@@ -46,7 +46,7 @@ record HealthReport(String status, Map<String, Object> details) {
     AtomicBoolean isAsking = new AtomicBoolean();
     AtomicReference<String> reason = new AtomicReference<>("");
     AtomicCounter any = structures.counter("-");
-    var unused = structures.addConnectionListener(state -> {
+    var _ = structures.addConnectionListener(state -> {
       reason.set("");
       isConnected.set(state == ConnectionState.CONNECTED);
     });
@@ -55,7 +55,7 @@ record HealthReport(String status, Map<String, Object> details) {
         return new HealthReport("UP", Map.of("servers", settings.servers));
       }
       if (!isAsking.getAndSet(true)) {
-        var unusedToo = any.getAsync().whenComplete((value, failure) -> {
+        var _ = any.getAsync().whenComplete((value, failure) -> {
           reason.set(failure == null ? "" : ". " + Failures.describe(failure));
           isAsking.set(false);
         });

@@ -68,7 +68,7 @@ final class HttpStatusResolver implements HandlerExceptionResolver {
     try {
       answer(request, response, problem, failure);
       return new ModelAndView();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return null;
     }
   }

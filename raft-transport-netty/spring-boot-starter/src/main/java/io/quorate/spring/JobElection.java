@@ -62,7 +62,7 @@ final class JobElection {
           LOG.info("This instance leads {}, and runs the @LeaderOnly methods.", name);
           return () -> LOG.info("This instance has stopped leading {}.", name);
         });
-    var unused = structures.addConnectionListener(state -> {
+    var _ = structures.addConnectionListener(state -> {
       if (state == ConnectionState.CONNECTED) {
         LOG.info("The cluster answers, and this instance is a candidate of {}.", name);
       } else {
@@ -79,7 +79,7 @@ final class JobElection {
   /** Lets a missing name stop the start of an instance that may campaign later. */
   void requireName() {
     if (!isTrainingRun) {
-      String unused = name();
+      var _ = name();
     }
   }
 

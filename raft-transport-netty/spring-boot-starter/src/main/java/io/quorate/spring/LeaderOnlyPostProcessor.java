@@ -164,7 +164,7 @@ final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
     }
     JobElection election = beans.getBeanProvider(JobElection.class).getIfAvailable();
     if (election == null ? !used.isEmpty() : shouldCampaign()) {
-      var unused = leadership.get(); // After a mistake, the start fails instead of each call.
+      var _ = leadership.get(); // After a mistake, the start fails instead of each call.
     } else if (election != null && guardedMethods().findAny().isPresent()) {
       election.requireName();
     }

@@ -81,7 +81,7 @@ final class LeaderSchedules
     List<T> kept = new ArrayList<>();
     for (T task : all) {
       Optional<String> job = jobOf(task, all);
-      Schedule schedule = job.flatMap(any -> Schedule.of(task)).orElse(null);
+      Schedule schedule = job.flatMap(_ -> Schedule.of(task)).orElse(null);
       ReplicatedMap<String> records = schedule == null ? null : records();
       if (schedule != null && records != null) {
         int count = counts.merge(job.get(), 1, Integer::sum);

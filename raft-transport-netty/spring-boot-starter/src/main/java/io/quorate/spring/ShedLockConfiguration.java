@@ -79,7 +79,7 @@ final class ShedLockConfiguration {
       return PropertiesLoaderUtils.loadProperties(
               new ClassPathResource(file, beans.getBeanClassLoader()))
           .getProperty("version", "");
-    } catch (IOException e) {
+    } catch (IOException _) {
       return "";
     }
   }

@@ -250,7 +250,7 @@ final class StarterSettings {
         !describesServer()
             ? "Quorate has no configuration. Is the right profile active?"
             : "The configuration of Quorate is incomplete. It has only "
-                + Stream.concat(given.rest().keySet().stream(), bundle.map(any -> BUNDLE).stream())
+                + Stream.concat(given.rest().keySet().stream(), bundle.map(_ -> BUNDLE).stream())
                     .toList()
                 + ".",
         "Set " + String.join(", ", missing) + "."

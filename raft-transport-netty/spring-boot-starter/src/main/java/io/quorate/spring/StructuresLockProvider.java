@@ -45,7 +45,7 @@ final class StructuresLockProvider implements ExtensibleLockProvider {
    */
   private Optional<SimpleLock> accept(LockConfiguration asked, LockHandle handle) {
     if (asked.getLockAtMostFor().compareTo(SHORTEST_CHECKED_LEASE) >= 0 && !handle.isHeld()) {
-      var unused = handle.releaseAsync();
+      var _ = handle.releaseAsync();
       return Optional.empty();
     }
     LockConfiguration granted = new LockConfiguration(
@@ -73,7 +73,7 @@ final class StructuresLockProvider implements ExtensibleLockProvider {
       Duration left =
           Duration.between(ClockProvider.now(), lockConfiguration.getLockAtLeastUntil());
       try {
-        boolean unused = handle.releaseAfter(left.isNegative() ? Duration.ZERO : left);
+        var _ = handle.releaseAfter(left.isNegative() ? Duration.ZERO : left);
       } catch (RaftException e) { // The method has run, and its caller must get its outcome.
         LOG.warn(
             "{} may stay locked for lockAtMostFor, because its release has failed: {}",

@@ -39,7 +39,7 @@ final class TemporaryDirectory implements AutoCloseable {
   /** Creates the directory in the system's temporary directory, and returns whether that works. */
   synchronized boolean tryToCreate() {
     try {
-      var unused = path();
+      var _ = path();
       return true;
     } catch (IOException e) {
       LOG.debug("The temporary directory of the system cannot be written", e);
@@ -89,7 +89,7 @@ final class TemporaryDirectory implements AutoCloseable {
 
   /** Writes a file again whenever it is missing, because systems remove old temporary files. */
   void keep(Path file, Runnable writer) {
-    var unused = keeper.scheduleWithFixedDelay(() -> restore(file, writer), 1, 1, TimeUnit.SECONDS);
+    var _ = keeper.scheduleWithFixedDelay(() -> restore(file, writer), 1, 1, TimeUnit.SECONDS);
   }
 
   private void restore(Path file, Runnable writer) {

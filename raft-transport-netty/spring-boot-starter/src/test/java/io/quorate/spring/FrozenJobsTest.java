@@ -66,7 +66,7 @@ class FrozenJobsTest {
   /** Returns when the only thread of the scheduler has looked at each job once more. */
   private static void awaitPolls(TaskScheduler scheduler) throws InterruptedException {
     CountDownLatch passed = new CountDownLatch(1);
-    var unused = scheduler.schedule(passed::countDown, NOW.plusMillis(500));
+    var _ = scheduler.schedule(passed::countDown, NOW.plusMillis(500));
     passed.await();
   }
 }

@@ -137,7 +137,7 @@ class StarterPromiseTest {
     }
     Await.until(() -> application.getBean(RaftServer.class).health().ready());
     noteHealth(application, "ready");
-    var unused = application.getBean(Controller.class).node().propose(0L);
+    var _ = application.getBean(Controller.class).node().propose(0L);
     Await.until(() -> !application.getBean(RaftServer.class).health().live());
     noteHealth(application, "stopped");
     noteHealth(

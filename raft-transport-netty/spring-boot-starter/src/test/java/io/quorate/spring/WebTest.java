@@ -122,7 +122,7 @@ class WebTest {
     assertThat(get(application, "/actuator/health/liveness").statusCode()).isEqualTo(200);
     assertThat(get(application, "/actuator/health/quorate").body()).contains("UP", "local");
 
-    var unused = Applications.node(application).propose(new Add(0));
+    var _ = Applications.node(application).propose(new Add(0));
     Await.until(() -> get(application, "/actuator/health/liveness").statusCode() == 503);
     assertThat(get(application, "/actuator/health/readiness").statusCode()).isEqualTo(503);
     assertThat(get(application, "/actuator/health/quorate").body()).contains("DOWN", "broken disk");

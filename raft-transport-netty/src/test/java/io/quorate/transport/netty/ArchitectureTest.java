@@ -150,7 +150,7 @@ class ArchitectureTest {
         Pattern.compile("(?m)^ +" + ours + " +-> (?:" + ours + ")?").matcher(output.toString());
     Map<String, Set<String>> uses = new TreeMap<>();
     while (edge.find()) {
-      Set<String> used = uses.computeIfAbsent(edge.group(1), any -> new TreeSet<>());
+      Set<String> used = uses.computeIfAbsent(edge.group(1), _ -> new TreeSet<>());
       if (edge.group(2) != null) {
         used.add(edge.group(2));
       }

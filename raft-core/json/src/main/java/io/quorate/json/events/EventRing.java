@@ -45,7 +45,7 @@ public final class EventRing {
   /** The entry that is being applied, or the last one. */
   private long index;
 
-  private LogHistory history = any -> null;
+  private LogHistory history = _ -> null;
 
   /** The last page, until the ring changes. Readers that keep up all ask for the same one. */
   private @Nullable Answer recent;
@@ -100,7 +100,7 @@ public final class EventRing {
       bytes = 0;
       floor = index;
     } else if (isKept) {
-      byIndex.computeIfAbsent(index, any -> new ArrayList<>(pending.size())).addAll(pending);
+      byIndex.computeIfAbsent(index, _ -> new ArrayList<>(pending.size())).addAll(pending);
       for (bytes += pendingBytes; bytes > MAX_BYTES; ) {
         Map.Entry<Long, List<Bytes>> oldest = byIndex.pollFirstEntry();
         floor = Math.max(floor, oldest.getKey());

@@ -50,7 +50,7 @@ final class AncestorTracker {
 
   /** A data class's {@code copy()} shares the content of each property with the original. */
   void leaveProperty(Field property, Object content) {
-    leave(properties.computeIfAbsent(property, any -> new IdentityHashMap<>()), content);
+    leave(properties.computeIfAbsent(property, _ -> new IdentityHashMap<>()), content);
   }
 
   private void leave(IdentityHashMap<Object, Scope> firsts, Object value) {

@@ -101,7 +101,7 @@ public final class CheckedSnapshots<S> {
     Measure measure;
     try {
       measure = json.measure(state, reading);
-    } catch (IllegalStateException e) {
+    } catch (IllegalStateException _) {
       return; // Jackson fails too, and names the field.
     }
     requireHeap(measure.ofWholeCheck());

@@ -245,7 +245,7 @@ public record CollectionBehaviour(
       clone.put(Order.INSERTION, "");
     }
     Object first = clone.keySet().iterator().next();
-    var unused = clone.get(first);
+    var _ = clone.get(first);
     return !Objects.equals(first, clone.keySet().iterator().next());
   }
 

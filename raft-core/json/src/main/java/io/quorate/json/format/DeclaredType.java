@@ -142,7 +142,7 @@ public final class DeclaredType {
     if (known == null) {
       try {
         known = mapper.readValue("null", type) == null;
-      } catch (IOException | RuntimeException e) {
+      } catch (IOException | RuntimeException _) {
         known = false;
       }
       keepsNull = known;
@@ -155,7 +155,7 @@ public final class DeclaredType {
   CollectionBehaviour restored(boolean isMap) {
     return restored
         .computeIfAbsent(
-            isMap, any -> Optional.ofNullable(createEmpty(isMap)).map(CollectionBehaviour::of))
+            isMap, _ -> Optional.ofNullable(createEmpty(isMap)).map(CollectionBehaviour::of))
         .orElse(null);
   }
 
@@ -167,7 +167,7 @@ public final class DeclaredType {
           .withAttribute(Rules.class, Rules.CURRENT)
           .readValue(isMap ? "{}" : "[]");
       return (isMap ? empty instanceof Map : empty instanceof Collection) ? empty : null;
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | RuntimeException _) {
       return null;
     }
   }
@@ -245,6 +245,6 @@ public final class DeclaredType {
   }
 
   DeclaredType of(JavaType other) {
-    return all.computeIfAbsent(other, any -> new DeclaredType(mapper, other, all));
+    return all.computeIfAbsent(other, _ -> new DeclaredType(mapper, other, all));
   }
 }

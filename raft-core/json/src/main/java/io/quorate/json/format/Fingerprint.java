@@ -47,7 +47,7 @@ final class Fingerprint extends ValueDigest {
   /** Hashes the present elements of a collection, which the caller then drops. */
   void addPiece(DeclaredType type, Object collection) {
     Layout layout = type.layoutOf(collection);
-    emptied.computeIfAbsent(collection, any -> new Elements(isInOrder(layout, collection)));
+    emptied.computeIfAbsent(collection, _ -> new Elements(isInOrder(layout, collection)));
     add(requireNonNull(emptied.get(collection)), layout, collection);
   }
 

@@ -302,7 +302,7 @@ final class ImageComparison {
     Map<Integer, List<Integer>> unmatched = new HashMap<>();
     for (int i = 0; i < copy.elements().length; i += width(copy)) {
       unmatched
-          .computeIfAbsent(hash(copy.elements()[i]), any -> new ArrayList<>())
+          .computeIfAbsent(hash(copy.elements()[i]), _ -> new ArrayList<>())
           .add(i);
     }
     for (int i = 0; i < live.elements().length; i += width(live)) {

@@ -187,7 +187,7 @@ public final class Layout {
             && binding().isFieldwise()
             && !binding().callsAccessors()
             && !binding().hasOwnFormats();
-      } catch (IllegalArgumentException e) {
+      } catch (IllegalArgumentException _) {
         known = false;
       }
       isPlain = known;

@@ -174,7 +174,7 @@ final class StateImage {
     } else if (isRefusedView(inner)) {
       return new Shared(List.of(), scope, null);
     }
-    viewed.computeIfAbsent(inner, any -> new ArrayList<>(1)).add(new Occurrence(place, scope));
+    viewed.computeIfAbsent(inner, _ -> new ArrayList<>(1)).add(new Occurrence(place, scope));
     return ofObject(layout, wrapper, place);
   }
 

@@ -227,8 +227,8 @@ public final class StoredJson<T> {
     byte[] json = sorting.writeValueAsBytes(value);
     if (!isExact(value)) {
       try {
-        T unused = read(json);
-      } catch (UnrecognizedPropertyException e) {
+        var _ = read(json);
+      } catch (UnrecognizedPropertyException _) {
         // The field of a subclass would be lost, but that of a getter does no harm.
         return encode(value, skipping);
       }

@@ -96,8 +96,8 @@ public final class StoredState<S> {
     if (hasDigest == null) {
       hasDigest = false;
       try {
-        long unused = machine.digest();
-      } catch (RuntimeException ignored) {
+        var _ = machine.digest();
+      } catch (RuntimeException _) {
         // The server logs this failure when it takes a digest itself.
       }
     }

@@ -85,12 +85,12 @@ public final class StreamedSnapshots<S> {
                 json.declared(),
                 isPiecewise ? json.decode(pipe, pieces) : json.decode(pipe, Rules.CURRENT))
             .matches(wanted);
-      } catch (IOException | RuntimeException | StackOverflowError e) {
+      } catch (IOException | RuntimeException | StackOverflowError _) {
         isAlike = false;
       }
       Throwable failure = pipe.finish();
       if (failure != null) {
-        var unused = frozen.root(); // It throws if the state has been released.
+        var _ = frozen.root(); // It throws if the state has been released.
         frozen.onCopyFailed();
         throw whole.failure(
             failure instanceof Exception e ? e : new IllegalStateException(failure));

@@ -84,7 +84,7 @@ final class TypeRules {
       mapper.getSerializerProviderInstance().findKeySerializer(type, null);
       reading.findKeyDeserializer(type, null);
       return true;
-    } catch (JsonMappingException | IllegalArgumentException e) {
+    } catch (JsonMappingException | IllegalArgumentException _) {
       return false;
     }
   }
@@ -103,7 +103,7 @@ final class TypeRules {
       isKnown = (reader != BeanDeserializer.class && reader != AbstractDeserializer.class)
           || Stream.of(type.getRawClass().getFields())
               .anyMatch(field -> !Modifier.isStatic(field.getModifiers()));
-    } catch (JsonMappingException | RuntimeException e) {
+    } catch (JsonMappingException | RuntimeException _) {
       isKnown = false;
     }
     return isKnown

@@ -116,7 +116,7 @@ final class Adoption {
 
   private void noteIfContainer(Place place, Object value) {
     if (place.isStored() && (value instanceof Collection || value instanceof Map)) {
-      var unused = places.canFreeze(CollectionUnwrapper.innermost(value));
+      var _ = places.canFreeze(CollectionUnwrapper.innermost(value));
     }
   }
 
@@ -126,7 +126,7 @@ final class Adoption {
       copy = place.role == Place.Role.CHECKED
           ? NewValues.copyOf(place.type(), value)
           : requireNonNull(new Copier().copy(value));
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | RuntimeException _) {
       return value; // Only a timer gets here, because a command has been checked.
     }
     return adoptOnce(place, copy, depth);
@@ -378,7 +378,7 @@ final class Adoption {
     Object rebuilt;
     try {
       rebuilt = shape.create(value, parts);
-    } catch (IllegalStateException e) {
+    } catch (IllegalStateException _) {
       return value; // Its constructor rejects it, which fails a command before it gets here.
     }
     @Nullable Object[] made = shape.read(rebuilt);
@@ -393,7 +393,7 @@ final class Adoption {
           adopted.replace(before[i], part);
         }
         if (part != null && !(part instanceof Tracked) && !form.placeOf(i).formOf(part).isValue) {
-          var unused = new Adoption(places, pins, null)
+          var _ = new Adoption(places, pins, null)
               .ofParts(form.placeOf(i).formOf(part), part, depth + form.levels);
         }
       }

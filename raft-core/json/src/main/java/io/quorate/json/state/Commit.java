@@ -67,7 +67,7 @@ final class Commit {
       if (each.holder() instanceof Journal.Saved saved) {
         replaced = replaced.isEmpty() ? new IdentityHashMap<>(4) : replaced;
         replaced
-            .computeIfAbsent(saved, any -> saved.form().shape.read(saved.object()))[
+            .computeIfAbsent(saved, _ -> saved.form().shape.read(saved.object()))[
             (Integer) each.position()] = value;
       } else {
         ((Store) each.holder()).replace((Store.Added) each.position(), value);

@@ -235,7 +235,7 @@ final class CommitCheck {
     };
     try {
       return faultOf(form.place, excerpts.copy(value), JsonSharing.ALLOW) == null;
-    } catch (RuntimeException e) {
+    } catch (RuntimeException _) {
       return false;
     }
   }

@@ -40,7 +40,7 @@ final class Frozen<S> implements FrozenState<S> {
   Frozen(Places places, S root) {
     this.places = places;
     this.root = root;
-    Arrays.setAll(kept, any -> new KeptVersions());
+    Arrays.setAll(kept, _ -> new KeptVersions());
   }
 
   private KeptVersions shardOf(Object value) {

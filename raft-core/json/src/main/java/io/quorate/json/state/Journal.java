@@ -143,7 +143,7 @@ final class Journal {
     reach(value, place, store.depth, /* mayRepeat= */ !store.isRepeating(call));
     if (place.role == Place.Role.COVERED) {
       touched = touched.isEmpty() ? new IdentityHashMap<>() : touched;
-      touched.computeIfAbsent(store, any -> new ArrayList<>()).add(key);
+      touched.computeIfAbsent(store, _ -> new ArrayList<>()).add(key);
     }
     if (keyIndex != NO_KEY && place.isStored() && !place.formOf(value).isValue) {
       exposedKeys.add(new ExposedKey(store, value, keyIndex));

@@ -110,7 +110,7 @@ final class Outsiders {
       if (one != null) {
         addCommon(one, requireNonNull(form.layout().binding().createBlank()));
       }
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       // No restore can create such an object either.
     }
   }

@@ -92,7 +92,7 @@ final class References {
     }
     // An Optional or an unmodifiable list is only the sum of its elements.
     if (form.shape.isMutable || form.shape.contents == null) {
-      Count count = counts.computeIfAbsent(keyOf(value), any -> new Count(form, isStored(value)));
+      Count count = counts.computeIfAbsent(keyOf(value), _ -> new Count(form, isStored(value)));
       count.places += step;
       if (step > 0) {
         count.added.add(place);

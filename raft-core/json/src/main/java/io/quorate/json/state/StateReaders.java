@@ -78,9 +78,9 @@ public final class StateReaders<S> {
       public long getAsLong() {
         try (frozen) {
           Measure measure = json.measure(frozen.root(), frozen);
-          var unused = frozen.root(); // A released state yields nothing.
+          var _ = frozen.root(); // A released state yields nothing.
           return report(measure, indexBytes, isStreamed);
-        } catch (StateReleasedException e) {
+        } catch (StateReleasedException _) {
           return StateMachine.NO_DIGEST;
         }
       }

@@ -67,7 +67,7 @@ final class StoredExactness extends Exactness {
     needsCopies = true;
     try {
       return copier().copy(value);
-    } catch (RuntimeException e) {
+    } catch (RuntimeException _) {
       return null;
     }
   }

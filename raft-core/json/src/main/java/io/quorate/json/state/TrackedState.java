@@ -93,7 +93,7 @@ public final class TrackedState<S> {
   @SuppressWarnings("unchecked")
   private boolean adoptAll(BiPredicate<Object, Object> onTransientField) {
     places.outsiders.addCommon(twin, state);
-    Pins pins = new Pins(places, any -> false);
+    Pins pins = new Pins(places, _ -> false);
     pins.scan(places.root, state, 0);
     Adoption adoption = new Adoption(places, pins, null);
     adoption.onTransientField = onTransientField;
@@ -150,7 +150,7 @@ public final class TrackedState<S> {
         faults++;
       }
       commit.adopt();
-    } catch (RuntimeException e) {
+    } catch (RuntimeException _) {
       // The application's code has rejected a conversion. What stays plain is saved whole.
       places.canFreeze = false;
     }

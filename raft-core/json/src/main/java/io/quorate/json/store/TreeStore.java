@@ -219,7 +219,7 @@ sealed class TreeStore extends Store permits HeapStore {
   void insertPair(int index, @Nullable Object key, @Nullable Object value) {
     long order = 0;
     if (kind.isSorted() && size() == 0) {
-      var unused = compare(key, key); // It throws for a key that cannot be compared.
+      var _ = compare(key, key); // It throws for a key that cannot be compared.
     } else if (!kind.isSorted() && size() > 0) {
       order = index == 0 ? pairAt(0).order() - 1L : pairAt(index - 1).order() + 1L;
     }

@@ -120,7 +120,7 @@ final class ChildJvm implements AutoCloseable {
   private static Path bind(ServerSocketChannel server, Path preferred) throws IOException {
     try {
       server.bind(UnixDomainSocketAddress.of(preferred));
-    } catch (SocketException e) {
+    } catch (SocketException _) {
       server.bind(null); // The path of a socket has at most about 100 bytes.
     }
     return ((UnixDomainSocketAddress) server.getLocalAddress()).getPath();
@@ -129,7 +129,7 @@ final class ChildJvm implements AutoCloseable {
   private SocketChannel accept(ServerSocketChannel server) throws IOException {
     try {
       return server.accept();
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw lost("at the start of its JVM");
     }
   }
@@ -148,7 +148,7 @@ final class ChildJvm implements AutoCloseable {
         String all = output + new String(piece, 0, read);
         output = all.substring(Math.max(0, all.length() - OUTPUT_CHARS));
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The process has ended.
     }
   }
@@ -171,7 +171,7 @@ final class ChildJvm implements AutoCloseable {
           Workspace.kill(process);
         }
       }
-    } catch (IOException | InterruptedException e) {
+    } catch (IOException | InterruptedException _) {
       Workspace.kill(process);
     }
   }
@@ -191,7 +191,7 @@ final class ChildJvm implements AutoCloseable {
         return answer.read(in);
       }
       failure = in.readUTF();
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw lost(activity(request));
     } finally {
       limit = null;
@@ -237,7 +237,7 @@ final class ChildJvm implements AutoCloseable {
                   ? ""
                   : ". Its last output:\n" + printed.indent(4).stripTrailing()),
           Pulse.read(pulse).index());
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return new InterruptedIOException("the rehearsal was interrupted");
     }

@@ -108,7 +108,7 @@ final class ClassPath {
           classes.add(directory.resolve(Path.of(name).subpath(0, 2)));
         }
       }
-    } catch (ZipException e) {
+    } catch (ZipException _) {
       // The JVM ignores such a file too, and build tools put some on the class path.
       return Set.of();
     }

@@ -74,7 +74,7 @@ public final class Workspace implements AutoCloseable {
     clean();
     try {
       Runtime.getRuntime().removeShutdownHook(hook);
-    } catch (IllegalStateException e) {
+    } catch (IllegalStateException _) {
       // The JVM is shutting down.
     }
   }

@@ -104,7 +104,7 @@ public final class Acquisition implements Scope.Activity {
     if (!context.scope().register(acquisition)) {
       acquisition.fail(Failures.closed());
     }
-    CompletableFuture<?> unused = acquisition.result.whenComplete((lease, failure) -> {
+    CompletableFuture<?> _ = acquisition.result.whenComplete((lease, failure) -> {
       context.scope().unregister(acquisition);
       if (failure == null && lease.isPresent()) {
         context.onGrant().accept(wish.lock());
@@ -140,8 +140,7 @@ public final class Acquisition implements Scope.Activity {
     scope.scheduler().beginWait();
     try {
       if (!Waits.await(result, nanos)) {
-        boolean unused =
-            Waits.await(CompletableFuture.anyOf(result, queued), ROUND_TRIP.toNanos() - nanos);
+        var _ = Waits.await(CompletableFuture.anyOf(result, queued), ROUND_TRIP.toNanos() - nanos);
       }
     } catch (InterruptedException e) {
       scope.awaitBriefly(abandon(), ROUND_TRIP);
@@ -180,10 +179,10 @@ public final class Acquisition implements Scope.Activity {
       if (step < nanos && !result.isDone()) {
         giveUpAfter(nanos - step, extraNanos);
       } else if (extraNanos > 0 && !queued.isDone()) {
-        CompletableFuture<?> unused = queued.thenCompose(any -> giveUp());
+        CompletableFuture<?> _ = queued.thenCompose(_ -> giveUp());
         giveUpAfter(extraNanos, 0);
       } else {
-        CompletableFuture<?> unused = giveUp();
+        var _ = giveUp();
       }
     };
     scope.scheduler().schedule(next, step);
@@ -227,11 +226,11 @@ public final class Acquisition implements Scope.Activity {
     Command request = new Command.Acquire(
         lease.id, wish.lock(), keeper.length().toMillis(), wish.waits(), wish.label());
     then(
-        scope.group().propose(request).whenComplete((any, e) -> lease.requested.complete(null)),
+        scope.group().propose(request).whenComplete((_, _) -> lease.requested.complete(null)),
         applied -> answered(lease, applied.result()),
         failure -> {
           if (Failures.mayHaveApplied(failure)) {
-            CompletableFuture<?> unused = keeper.cancel(lease);
+            var _ = keeper.cancel(lease);
           } else {
             keeper.forget(lease);
           }
@@ -249,7 +248,7 @@ public final class Acquisition implements Scope.Activity {
       awaitGrant(lease);
     } else {
       keeper.forget(lease);
-      Result unused = Failures.requireAccepted(answer);
+      var _ = Failures.requireAccepted(answer);
       attemptAgain();
     }
   }
@@ -306,7 +305,7 @@ public final class Acquisition implements Scope.Activity {
   }
 
   private void giveBack(Lease lease, long leaseMillis) {
-    CompletableFuture<?> unused = keeper.cancel(lease);
+    var _ = keeper.cancel(lease);
     retryOrFail(
         new UnavailableException(
             "the group answers too slowly for a lease of " + leaseMillis + " ms"),
@@ -335,7 +334,7 @@ public final class Acquisition implements Scope.Activity {
             .thenApply(applied -> Failures.requireAccepted(applied.result())),
         answer -> {
           if (!answer.isYes()) {
-            CompletableFuture<?> unused = keeper.cancel(lease);
+            var _ = keeper.cancel(lease);
             attemptAgain();
           } else if (isTooOld(sentAt)) {
             giveBack(lease, wish.handleMillis());
@@ -345,7 +344,7 @@ public final class Acquisition implements Scope.Activity {
           }
         },
         failure -> {
-          CompletableFuture<?> unused = keeper.cancel(lease);
+          var _ = keeper.cancel(lease);
           retryOrFail(failure, this::attempt);
         });
   }
@@ -372,7 +371,7 @@ public final class Acquisition implements Scope.Activity {
 
   private void fail(Throwable failure) {
     if (result.completeExceptionally(Failures.unwrap(failure))) {
-      CompletableFuture<?> unused = withdraw();
+      var _ = withdraw();
     }
   }
 
@@ -390,7 +389,7 @@ public final class Acquisition implements Scope.Activity {
   }
 
   private <T> void then(CompletableFuture<T> step, Consumer<T> next, Consumer<Throwable> failed) {
-    CompletableFuture<?> unused = step.whenComplete((value, failure) -> {
+    CompletableFuture<?> _ = step.whenComplete((value, failure) -> {
       try {
         if (failure == null) {
           next.accept(value);

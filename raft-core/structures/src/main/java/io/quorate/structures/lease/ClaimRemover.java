@@ -87,7 +87,7 @@ public final class ClaimRemover {
     if (lease.mayBeHandle) {
       retryForLong(lease.id.number());
     }
-    return noteInFlight(() -> lease.requested.thenCompose(any -> withdraw(lease.id.number())));
+    return noteInFlight(() -> lease.requested.thenCompose(_ -> withdraw(lease.id.number())));
   }
 
   /** Removes a claim after a pause, together with others. It sends nothing on this thread. */
@@ -125,11 +125,11 @@ public final class ClaimRemover {
 
   /** Counts as in flight before it empties {@link #due}, so that a flush never finds both empty. */
   private void sendDue() {
-    CompletableFuture<?> unused = noteInFlight(() -> {
+    CompletableFuture<?> _ = noteInFlight(() -> {
       List<Long> numbers = take(due);
       return numbers.isEmpty()
           ? CompletableFuture.completedFuture(null)
-          : writes.earlierWrites().thenCompose(none -> cancel(numbers));
+          : writes.earlierWrites().thenCompose(_ -> cancel(numbers));
     });
   }
 
@@ -155,7 +155,7 @@ public final class ClaimRemover {
       outcome = nextWithdrawal;
       nextWithdrawal = new CompletableFuture<>();
     }
-    CompletableFuture<?> unused = cancel(numbers).whenComplete((any, failure) -> {
+    CompletableFuture<?> _ = cancel(numbers).whenComplete((_, failure) -> {
       synchronized (this) {
         withdrawalsInFlight--;
       }
@@ -177,7 +177,7 @@ public final class ClaimRemover {
   }
 
   private CompletableFuture<Boolean> sendAfterWrites(Command command, List<Long> numbers) {
-    return writes.earlierWrites().thenCompose(none -> send(command, numbers));
+    return writes.earlierWrites().thenCompose(_ -> send(command, numbers));
   }
 
   private CompletableFuture<Boolean> send(Command command, List<Long> numbers) {

@@ -169,7 +169,7 @@ public final class HandleKeeper {
       return remover.release(new Command.ReleaseHandle(lock, fence, 0), null);
     }
     synchronized (this) {
-      CompletableFuture<?> unused = tell(handle);
+      var _ = tell(handle);
     }
     return release(handle, 0);
   }
@@ -177,7 +177,7 @@ public final class HandleKeeper {
   /** Releases a handle, whose renewals go on while the release waits for earlier writes. */
   public CompletableFuture<Boolean> release(Handle handle, long delayMillis) {
     synchronized (this) {
-      boolean unused = isHeld(handle);
+      var _ = isHeld(handle);
       handle.isReleasing = true;
     }
     Lease lease = handle.lease;
@@ -209,7 +209,7 @@ public final class HandleKeeper {
     if (handle != null && isRenewed) {
       confirm(handle, sentAt, millis);
     } else if (handle != null) {
-      CompletableFuture<?> unused = lose(handle, UNKNOWN);
+      var _ = lose(handle, UNKNOWN);
     }
   }
 
@@ -223,7 +223,7 @@ public final class HandleKeeper {
 
   private boolean isAlive(Handle handle) {
     if (handles.containsKey(handle.lease.fence) && scheduler.nanos() - handle.trustedUntil >= 0) {
-      CompletableFuture<?> unused = lose(handle, "this process has not renewed its lease in time");
+      var _ = lose(handle, "this process has not renewed its lease in time");
     }
     return handles.containsKey(handle.lease.fence);
   }
@@ -314,7 +314,7 @@ public final class HandleKeeper {
   private synchronized void onEnded(Lease lease) {
     Handle handle = find(lease.lock.name(), lease.fence);
     if (handle != null) {
-      CompletableFuture<?> unused = lose(handle, UNKNOWN);
+      var _ = lose(handle, UNKNOWN);
     }
   }
 

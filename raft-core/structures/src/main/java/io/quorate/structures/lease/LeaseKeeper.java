@@ -181,7 +181,7 @@ public final class LeaseKeeper {
 
   /** Ends a lease of which no claim is or will be in the state. */
   synchronized void forget(Lease lease) {
-    boolean unused = end(lease);
+    var _ = end(lease);
   }
 
   /** Releases a held lease. Completes with false if it was lost. */
@@ -297,7 +297,7 @@ public final class LeaseKeeper {
     }
     for (List<Lease> batch : Bounds.batches(takeRenewals())) {
       long sentAt = scheduler.nanos();
-      CompletableFuture<?> unused = Failures.attempt(() -> renew(batch))
+      CompletableFuture<?> _ = Failures.attempt(() -> renew(batch))
           .whenComplete((done, failure) -> allowRenewal())
           .thenRun(() -> renewedAt = sentAt);
     }
@@ -397,11 +397,11 @@ public final class LeaseKeeper {
     });
     CompletableFuture<?> task = forgetAndTell.get();
     telling.put(lease.id.number(), task);
-    CompletableFuture<?> unused = task.thenRun(() -> told(lease));
+    CompletableFuture<?> _ = task.thenRun(() -> told(lease));
   }
 
   private synchronized void told(Lease lease) {
-    CompletableFuture<?> unused = telling.remove(lease.id.number());
+    var _ = telling.remove(lease.id.number());
   }
 
   /** Returns whether this call has ended the lease. */

@@ -39,7 +39,7 @@ public final class ProcessLeaseKeeper {
   /** Gives the lease up, after the session has begun to refuse new ones. */
   public synchronized void close() {
     if (claim != null) {
-      CompletableFuture<?> unused = claim.thenAccept(context.keeper()::surrender);
+      CompletableFuture<?> _ = claim.thenAccept(context.keeper()::surrender);
     }
   }
 }

@@ -124,8 +124,7 @@ public final class RegisteredEntry implements Scope.Activity {
 
   @Override
   public CompletableFuture<?> stop() {
-    CompletableFuture<?> unused =
-        endWith(Failures.closed()); // The shutdown waits for all removals.
+    var _ = endWith(Failures.closed()); // The shutdown waits for all removals.
     return CompletableFuture.completedFuture(null);
   }
 
@@ -191,7 +190,7 @@ public final class RegisteredEntry implements Scope.Activity {
       number = wanted;
     }
     lastRound = Failures.attempt(() -> lease().thenCompose(this::checkInTurn));
-    CompletableFuture<?> unused = lastRound.whenComplete(
+    CompletableFuture<?> _ = lastRound.whenComplete(
         (isDone, failure) -> endRound(number, doubt, failure == null && isDone, failure));
   }
 
@@ -201,7 +200,7 @@ public final class RegisteredEntry implements Scope.Activity {
     }
     if (claim == null || hasEnded(claim.result)) {
       claim = context.newClaim();
-      CompletableFuture<?> unused = claim
+      CompletableFuture<?> _ = claim
           .result
           .thenCompose(granted -> context.keeper.keepAsRegistration(granted.orElseThrow()))
           .thenRun(doubtSoon);
@@ -284,7 +283,7 @@ public final class RegisteredEntry implements Scope.Activity {
     }
     RuntimeException cause = failure == null ? null : Failures.unwrap(failure);
     if (cause instanceof NodeStoppedException) {
-      CompletableFuture<?> unused = endWith(cause);
+      var _ = endWith(cause);
     } else if (cause != null && !Failures.isTransient(cause)) {
       tell(number, cause); // The next tick tries again.
     } else if (isDone && isBehind) {

@@ -116,7 +116,7 @@ final class MapFeed {
         .watches()
         .watch(new Question.Watch(question, mustCatchUp ? NO_CURSOR : cursor), Poller.LONG_WAIT);
     watch = change;
-    CompletableFuture<?> unused = change
+    CompletableFuture<?> _ = change
         .thenAccept(found -> found.ifPresentOrElse(
             result -> onPage(SharedReads.Answer.to(question, result)), this::onSilence))
         .whenComplete((done, failure) -> {

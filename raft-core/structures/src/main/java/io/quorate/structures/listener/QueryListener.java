@@ -39,7 +39,7 @@ public final class QueryListener extends ListenerLifecycle {
     if (isClosed()) {
       change.cancel(false);
     }
-    CompletableFuture<?> unused = change
+    CompletableFuture<?> _ = change
         .thenAccept(answer -> {
           watch = null;
           if (answer.isEmpty()) {

@@ -146,7 +146,7 @@ public final class SharedReads {
 
   private void send() {
     takeDue().forEach((question, listeners) -> {
-      CompletableFuture<?> unused = Failures.attempt(() -> group.read(question))
+      CompletableFuture<?> _ = Failures.attempt(() -> group.read(question))
           .thenApply(result -> Answer.to(question, result))
           .thenAccept(answer -> deliver(
               answer, listeners.stream().map(each -> each.callFor(answer)).toList()))

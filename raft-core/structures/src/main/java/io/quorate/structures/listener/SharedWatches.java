@@ -55,7 +55,7 @@ public final class SharedWatches {
       CompletableFuture<Optional<Result>> source =
           Failures.attempt(() -> poller.watch(watch, timeout));
       shared.source = source;
-      CompletableFuture<?> unused = source.whenComplete((answer, failure) -> {
+      CompletableFuture<?> _ = source.whenComplete((answer, failure) -> {
         synchronized (this) {
           open.remove(watch, shared); // From now on, its users do not change.
         }
@@ -68,7 +68,7 @@ public final class SharedWatches {
         }
       });
     }
-    CompletableFuture<?> unused = own.whenComplete((answer, failure) -> {
+    CompletableFuture<?> _ = own.whenComplete((answer, failure) -> {
       if (leavesAsLast(watch, shared, own)) {
         requireNonNull(shared.source).cancel(false);
       }

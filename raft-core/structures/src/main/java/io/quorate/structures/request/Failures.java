@@ -102,7 +102,7 @@ public final class Failures {
     return () -> {
       try {
         // After a failure, whenComplete would need memory, and could cause a second report.
-        CompletableFuture<?> unused = request.get().handle((value, failure) -> {
+        CompletableFuture<?> _ = request.get().handle((value, failure) -> {
           report.accept(value, failure);
           return null;
         });

@@ -50,7 +50,7 @@ public final class Poller {
       Question.Watch watch, Supplier<CompletableFuture<Optional<Result>>> start) {
     Poll poll = new Poll(watch, new CompletableFuture<>());
     CompletableFuture<Optional<Result>> waiting = Failures.attempt(start);
-    CompletableFuture<?> unused = poll.change.whenComplete((any, e) -> waiting.cancel(false));
+    CompletableFuture<?> unused = poll.change.whenComplete((_, _) -> waiting.cancel(false));
     unused = waiting.whenComplete((answer, failure) -> {
       if (failure == null) {
         poll.change.complete(answer);
@@ -74,9 +74,9 @@ public final class Poller {
       return poll.change;
     }
     CompletableFuture<Result> read = Failures.attempt(() -> group.read(poll.watch.question()));
-    CompletableFuture<?> unused = read.whenComplete((now, failure) -> {
+    CompletableFuture<?> _ = read.whenComplete((now, failure) -> {
       if (failure == null) {
-        poll.change.complete(Optional.of(now).filter(any -> now.number() != poll.watch.known()));
+        poll.change.complete(Optional.of(now).filter(_ -> now.number() != poll.watch.known()));
       } else {
         poll.change.completeExceptionally(failure);
       }

@@ -85,7 +85,7 @@ public final class RetryingExecutor implements Executor {
             refusal.toString());
         nextWarningAt = ticker.nanos() + WARNING_NANOS;
       }
-    } catch (OutOfMemoryError e) {
+    } catch (OutOfMemoryError _) {
       // The task matters more than the line.
     }
   }
@@ -94,7 +94,7 @@ public final class RetryingExecutor implements Executor {
     if (noteDebt()) {
       try {
         callReserve.run();
-      } catch (RejectedExecutionException e) {
+      } catch (RejectedExecutionException _) {
         runOnReserve(); // The structures have ended, so only this thread is left.
       }
     }
@@ -107,7 +107,7 @@ public final class RetryingExecutor implements Executor {
       try {
         ticker.schedule(this::retry, PAUSE_NANOS);
         isPaused = true;
-      } catch (OutOfMemoryError e) {
+      } catch (OutOfMemoryError _) {
         // The reserve runs the task, and the next refusal plans the retry.
       }
     }
@@ -142,7 +142,7 @@ public final class RetryingExecutor implements Executor {
 
   private void runOwed() {
     while (takeDebt()) {
-      boolean unused = Thread.interrupted();
+      var _ = Thread.interrupted();
       runNext();
     }
   }

@@ -156,7 +156,7 @@ public final class ThreadScheduler implements Scheduler {
 
   @Override
   public void schedule(Runnable task, long delayNanos) {
-    Future<?> unused = timer.schedule(() -> runLogged(task), delayNanos, NANOSECONDS);
+    Future<?> _ = timer.schedule(() -> runLogged(task), delayNanos, NANOSECONDS);
   }
 
   @Override
@@ -196,7 +196,7 @@ public final class ThreadScheduler implements Scheduler {
         && thread.owner != null) {
       ThreadScheduler owner = thread.owner;
       owner.resize(1);
-      CompletableFuture<?> unused = future.whenComplete((any, failure) -> owner.resize(-1));
+      CompletableFuture<?> _ = future.whenComplete((_, failure) -> owner.resize(-1));
     }
   }
 
@@ -210,7 +210,7 @@ public final class ThreadScheduler implements Scheduler {
     waiting += change;
     try {
       callbacks.setCorePoolSize(CALLBACK_THREADS + Math.min(waiting, MAX_SPARE_THREADS));
-    } catch (OutOfMemoryError e) {
+    } catch (OutOfMemoryError _) {
       startSparesLater();
     }
   }
@@ -226,7 +226,7 @@ public final class ThreadScheduler implements Scheduler {
     lacksSpares = false;
     try {
       callbacks.prestartAllCoreThreads();
-    } catch (OutOfMemoryError e) {
+    } catch (OutOfMemoryError _) {
       startSparesLater();
     }
   }

@@ -17,7 +17,7 @@ final class ProcessName {
   private static String host() {
     try {
       return Files.readString(Path.of("/proc/sys/kernel/hostname"));
-    } catch (IOException e) {
+    } catch (IOException _) {
       Map<String, String> variables = System.getenv();
       return variables.getOrDefault("HOSTNAME", variables.getOrDefault("COMPUTERNAME", "unknown"));
     }

@@ -147,7 +147,7 @@ public final class Session {
       return refuseClosed();
     }
     CompletableFuture<T> future = scope.newFuture();
-    CompletableFuture<?> unused = request.get().whenComplete((value, failure) -> {
+    CompletableFuture<?> _ = request.get().whenComplete((value, failure) -> {
       if (failure == null) {
         future.complete(value);
       } else {
@@ -174,8 +174,8 @@ public final class Session {
     CompletableFuture<Void> begun = scope.newWait();
     begun.complete(null);
     CompletableFuture<Optional<T>> meant =
-        begun.thenCombine(change, (none, result) -> result.map(meaning));
-    CompletableFuture<?> unused = meant.whenComplete((value, failure) -> change.cancel(false));
+        begun.thenCombine(change, (_, result) -> result.map(meaning));
+    CompletableFuture<?> _ = meant.whenComplete((value, failure) -> change.cancel(false));
     return meant;
   }
 
@@ -224,8 +224,7 @@ public final class Session {
       return; // The first call may be waiting for a service that waits for this thread.
     }
     if (scheduler.isCallbackThread() || scope.isLibraryThread()) {
-      CompletableFuture<?> unused =
-          done.thenRunAsync(this::finishClose, scheduler.leaseCallbacks());
+      CompletableFuture<?> _ = done.thenRunAsync(this::finishClose, scheduler.leaseCallbacks());
     } else {
       scope.awaitBriefly(done, Shutdown.TIMEOUT);
       finishClose();

@@ -137,7 +137,7 @@ final class Specification implements SequentialModel<Set<World>> {
       return result == null
           ? Optional.of(next)
           : is(Status.YES, next)
-              .flatMap(any -> next.withToken(requireNonNull(result).number()));
+              .flatMap(_ -> next.withToken(requireNonNull(result).number()));
     }
 
     private Optional<World> count(Status status, long value) {

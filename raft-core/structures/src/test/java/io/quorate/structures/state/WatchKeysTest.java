@@ -38,7 +38,7 @@ class WatchKeysTest {
       unused = watch(new Question.Holder(new LockName(false, "other" + i)));
       unused = watch(new Question.ClaimState(new ClaimId(1_000_000, i)));
     }
-    var unusedPrefix = watch(new Question.Changes("m", "other", 0));
+    var _ = watch(new Question.Changes("m", "other", 0));
     looks.set(0);
     cluster.propose(acquire(1));
     cluster.propose(acquire(2));
@@ -87,7 +87,7 @@ class WatchKeysTest {
     assertThat(quiet).isNotDone();
     Command elsewhere = write(new MapKey("busy", "x".repeat(1024)), Bytes.EMPTY, 0);
     for (int i = 0; i < ChangeJournal.MAX_BYTES / 4 / 1024; i++) {
-      var unused = cluster.node(cluster.leader()).propose(elsewhere);
+      var _ = cluster.node(cluster.leader()).propose(elsewhere);
     }
     assertThat(cluster.await(quiet).orElseThrow().isYes()).isTrue();
   }

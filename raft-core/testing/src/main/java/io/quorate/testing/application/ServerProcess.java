@@ -136,7 +136,7 @@ public final class ServerProcess<A> implements StartObserver {
   /** Returns whether the start-up code has returned, or throws if it has failed. */
   public boolean hasStarted() {
     if (application.isCompletedExceptionally()) {
-      Throwable failure = Waits.join(application.handle((none, thrown) -> thrown));
+      Throwable failure = Waits.join(application.handle((_, thrown) -> thrown));
       throw new IllegalStateException(id + " did not start: " + failure, failure);
     }
     return application.isDone();

@@ -58,7 +58,7 @@ final class ConcurrentReads {
         List<LogEntry> some = storage.entries(G, from, log.lastIndex(), 1 << 20);
         verifyRun(from, some);
         read += some.size();
-      } catch (IllegalArgumentException e) {
+      } catch (IllegalArgumentException _) {
         // The writer has truncated the entries between the two calls.
         Thread.onSpinWait();
       } catch (IOException e) {

@@ -67,7 +67,7 @@ final class Inbox implements Transport.Receiver {
   ClusterNumber awaitTold(long millis) throws Exception {
     try {
       return Waits.get(told, millis, TimeUnit.MILLISECONDS);
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       return null;
     }
   }

@@ -51,7 +51,7 @@ final class LogStorageRig implements Closeable {
   }
 
   NaiveLog expected(GroupId group) {
-    return expected.computeIfAbsent(group, any -> new NaiveLog());
+    return expected.computeIfAbsent(group, _ -> new NaiveLog());
   }
 
   /** Writes a batch that the storage must accept. */

@@ -161,7 +161,7 @@ final class SnapshotReadChecks {
   private static byte[] restOrNothing(InputStream stream) {
     try {
       return stream.readAllBytes();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return new byte[0];
     }
   }

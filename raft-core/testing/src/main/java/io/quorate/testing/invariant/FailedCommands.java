@@ -44,7 +44,7 @@ public final class FailedCommands {
    */
   public void appliedAfter(long command, Set<Long> commands) {
     if (!commands.isEmpty()) {
-      seen.computeIfAbsent(command, any -> new HashSet<>()).addAll(commands);
+      seen.computeIfAbsent(command, _ -> new HashSet<>()).addAll(commands);
     }
   }
 
@@ -70,7 +70,7 @@ public final class FailedCommands {
 
   /** Records that the state machine of a server has failed on the command at this index. */
   public void failedOn(NodeId server, long index) {
-    failedOn.computeIfAbsent(index, any -> new HashSet<>()).add(server);
+    failedOn.computeIfAbsent(index, _ -> new HashSet<>()).add(server);
   }
 
   /** Records a committed configuration. The first one has the index 0. */

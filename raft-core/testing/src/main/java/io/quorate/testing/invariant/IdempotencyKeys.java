@@ -55,7 +55,7 @@ public final class IdempotencyKeys {
 
   /** Records that a client sends a command with a key. */
   public void attempted(long key, long command, long number) {
-    commands.computeIfAbsent(command, any -> new Command(key)).numbers.add(number);
+    commands.computeIfAbsent(command, _ -> new Command(key)).numbers.add(number);
   }
 
   /** Records that a state machine has applied any command. Returns the number of that. */
@@ -76,7 +76,7 @@ public final class IdempotencyKeys {
   }
 
   private List<Application> of(long key) {
-    return byKey.computeIfAbsent(key, any -> new ArrayList<>());
+    return byKey.computeIfAbsent(key, _ -> new ArrayList<>());
   }
 
   /** Checks all applications of the key of any command, if it has one. */

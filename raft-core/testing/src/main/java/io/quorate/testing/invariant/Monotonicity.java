@@ -63,9 +63,9 @@ public final class Monotonicity {
 
   /** Records that a follower answered a leader from the disk with this id. */
   public void answered(NodeId leader, NodeId follower, long disk) {
-    Long before = disksHeard.computeIfAbsent(leader, any -> new HashMap<>()).put(follower, disk);
+    Long before = disksHeard.computeIfAbsent(leader, _ -> new HashMap<>()).put(follower, disk);
     if (before != null && before != disk) {
-      disksChanged.computeIfAbsent(leader, any -> new HashSet<>()).add(follower);
+      disksChanged.computeIfAbsent(leader, _ -> new HashSet<>()).add(follower);
     }
   }
 

@@ -41,7 +41,7 @@ public final class SendWindow {
   /** Checks a message that a leader sends. */
   public void sent(AppendEntries append) {
     Unanswered unanswered =
-        links.computeIfAbsent(new Link(append.from(), append.to()), any -> new Unanswered());
+        links.computeIfAbsent(new Link(append.from(), append.to()), _ -> new Unanswered());
     // A member that is removed and added again gets a new session, and a new window.
     if (unanswered.term != append.term() || unanswered.session != append.session()) {
       unanswered.term = append.term();

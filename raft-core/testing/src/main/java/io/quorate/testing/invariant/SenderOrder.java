@@ -56,7 +56,7 @@ public final class SenderOrder {
 
   private void place(Sender sender, long command, long index) {
     senders.remove(command);
-    TreeMap<Long, Long> placed = indexes.computeIfAbsent(sender, any -> new TreeMap<>());
+    TreeMap<Long, Long> placed = indexes.computeIfAbsent(sender, _ -> new TreeMap<>());
     Map.Entry<Long, Long> own = Map.entry(command, index);
     requireOrder(sender, placed.lowerEntry(command), own);
     requireOrder(sender, own, placed.higherEntry(command));

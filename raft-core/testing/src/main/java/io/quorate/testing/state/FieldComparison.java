@@ -142,7 +142,7 @@ public final class FieldComparison {
       found = skip("cannot be read: " + e.getClass().getName());
     }
     depth--;
-    found.ifPresent(any -> pairs.remove(a));
+    found.ifPresent(_ -> pairs.remove(a));
     return found;
   }
 
@@ -190,8 +190,8 @@ public final class FieldComparison {
 
   private static void fillHashCaches(Object a, Object b) {
     try {
-      int unused = Objects.hash(a, b);
-    } catch (RuntimeException | StackOverflowError e) {
+      var _ = Objects.hash(a, b);
+    } catch (RuntimeException | StackOverflowError _) {
       // An object that is never hashed may be part of a cycle. Its fields still count.
     }
   }
@@ -395,7 +395,7 @@ public final class FieldComparison {
     String text;
     try {
       text = String.valueOf(value);
-    } catch (RuntimeException e) {
+    } catch (RuntimeException _) {
       text = "a value whose toString fails"; // That must not hide a difference.
     }
     return text.length() > MAX_TEXT ? text.substring(0, MAX_TEXT) + "..." : text;

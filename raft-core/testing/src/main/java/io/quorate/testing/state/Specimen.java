@@ -100,7 +100,7 @@ final class Specimen<C, R> implements Closeable {
     try {
       machine.apply(entry);
       return false;
-    } catch (Error e) {
+    } catch (Error _) {
       return false; // A command that stops its server may leave any state.
     } catch (Exception e) {
       if (machine.isFaultOfServer(e)) {

@@ -248,7 +248,7 @@ public final class StateMachineCheck<C, R> {
               second.get(i),
               "a second later, a replica gives a different result for " + nameOf(entries.get(i)),
               DETERMINISM);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException _) {
           // A later command has invalidated this view. The first replay has compared it.
         }
       }

@@ -97,7 +97,7 @@ final class TypedCheck<C, R> {
         || second == null
         || first.equals(second)
         || !IntStream.range(0, REPEATS)
-            .allMatch(any -> Objects.equals(first, twin.probe().answer(query)))) {
+            .allMatch(_ -> Objects.equals(first, twin.probe().answer(query)))) {
       return;
     }
     String problem = "a restored replica answers " + FieldComparison.textOf(query) + " with "

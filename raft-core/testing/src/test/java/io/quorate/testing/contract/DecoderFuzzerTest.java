@@ -32,7 +32,7 @@ class DecoderFuzzerTest {
   void findsMemory() {
     assertFails("B of memory", input -> {
       int length = ByteBuffer.wrap(input).getInt();
-      byte[] unused = new byte[Math.floorMod(length, 16 << 20)];
+      var _ = new byte[Math.floorMod(length, 16 << 20)];
     });
   }
 

@@ -174,7 +174,7 @@ class DurableStateContractTest {
           try {
             check.body().run();
             return false;
-          } catch (AssertionError e) {
+          } catch (AssertionError _) {
             return true;
           } catch (Exception e) {
             throw new IllegalStateException(check.name(), e);

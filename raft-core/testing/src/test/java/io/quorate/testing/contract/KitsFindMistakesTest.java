@@ -103,8 +103,7 @@ class KitsFindMistakesTest {
 
   @Test
   void findsALogWhoseFilesLackAWrite() throws IOException {
-    try (var rig =
-        new LogStorageRig(Place.inTemporaryDirectory(unused -> MemoryLogStorage.create()))) {
+    try (var rig = new LogStorageRig(Place.inTemporaryDirectory(_ -> MemoryLogStorage.create()))) {
       assertThatThrownBy(() -> LogAppendChecks.survivesKills(rig))
           .hasMessageContaining("the groups that have a log");
     }

@@ -25,8 +25,7 @@ final class ShrinkerTest {
   private static final int PLENTY = 1000;
 
   /** Its state machine forgets data in snapshots. The states differ after a restart. */
-  private final PlanRunner<?, ?, ?> runner =
-      new PlanRunner<>(any -> new SumWorkload(Sum::forgetful));
+  private final PlanRunner<?, ?, ?> runner = new PlanRunner<>(_ -> new SumWorkload(Sum::forgetful));
 
   private Plan plan;
   private Failure failure;

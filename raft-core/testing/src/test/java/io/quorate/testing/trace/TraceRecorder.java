@@ -45,7 +45,7 @@ public final class TraceRecorder {
 
   /** Returns the observer for a start of a server. Every restart needs a new observer. */
   public CoreObserver observer(NodeId id) {
-    ServerRecorder server = servers.computeIfAbsent(id, any -> new ServerRecorder(id, lines));
+    ServerRecorder server = servers.computeIfAbsent(id, _ -> new ServerRecorder(id, lines));
     server.onStart();
     return new CoreObserver() {
       @Override

@@ -66,7 +66,7 @@ final class Proc {
           if (read(thread.resolve("comm")).strip().matches(names)) {
             bytes += Long.parseLong(value(thread.resolve("io"), "write_bytes"));
           }
-        } catch (IOException e) {
+        } catch (IOException _) {
           // The thread has ended.
         }
       }

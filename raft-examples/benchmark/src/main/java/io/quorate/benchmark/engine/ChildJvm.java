@@ -107,9 +107,9 @@ public final class ChildJvm<H> implements AutoCloseable {
     try {
       process.getOutputStream().close();
       process.waitFor(END_SECONDS, TimeUnit.SECONDS);
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The child does not read its input any more.
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
     kill();

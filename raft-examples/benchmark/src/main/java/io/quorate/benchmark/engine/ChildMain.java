@@ -38,7 +38,7 @@ public final class ChildMain {
         Call<Object, ?> call = read(System.in);
         worker.execute(() -> answer(call, host, answers));
       }
-    } catch (EOFException e) {
+    } catch (EOFException _) {
       // The parent has closed the input, or has ended.
     }
   }

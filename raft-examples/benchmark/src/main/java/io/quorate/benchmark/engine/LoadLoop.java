@@ -194,7 +194,7 @@ public final class LoadLoop {
     if (!room.tryAcquire(END_SECONDS, TimeUnit.SECONDS)) {
       throw new IllegalStateException("no request has ended within " + END_SECONDS + " s");
     }
-    var unused = send(new byte[commandBytes], due);
+    var _ = send(new byte[commandBytes], due);
   }
 
   private CompletableFuture<?> send(byte[] command, long begin) {

@@ -31,7 +31,7 @@ final class Dqlite {
       URI api = URI.create("tcp://" + apis.get(server));
       Processes.retry(() -> new Socket(api.getHost(), api.getPort())).close();
     }
-    var unused = Processes.retry(() -> {
+    var _ = Processes.retry(() -> {
       if (processes.run(members).lines().filter(line -> line.endsWith("voter")).count() < 3) {
         throw new IOException("dqlite lacks voters");
       }

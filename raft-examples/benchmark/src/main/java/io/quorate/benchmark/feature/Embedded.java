@@ -103,7 +103,7 @@ final class Embedded implements Access {
   static boolean lead(RaftNode<?, ?> node) throws Exception {
     node.awaitReady();
     while (node.status().role() != RaftRole.LEADER) {
-      var unused = Processes.retry(() -> node.transferLeadership(node.id()).join());
+      var _ = Processes.retry(() -> node.transferLeadership(node.id()).join());
     }
     return true;
   }

@@ -115,7 +115,7 @@ final class EtcdCluster {
     // Right after a removal, etcd 3.4 can answer that it does not find a member.
     List<String> add =
         ctl("member", "add", "n" + follower, "--peer-urls=" + peerUrls.get(follower));
-    var unused = Processes.retry(() -> processes.run(add));
+    var _ = Processes.retry(() -> processes.run(add));
     Directories.delete(directory.resolve("n" + follower));
   }
 
@@ -124,6 +124,6 @@ final class EtcdCluster {
     servers.set(follower, start(follower, "existing"));
     // A short timeout keeps the client from waiting a second before it connects again.
     List<String> read = ctlOf(clientUrls.get(follower), "--command-timeout=200ms", "get", "key");
-    var unused = Processes.retry(() -> processes.run(read));
+    var _ = Processes.retry(() -> processes.run(read));
   }
 }

@@ -78,7 +78,7 @@ final class Fanout {
 
   private static void repeat(
       long position, LongFunction<CompletableFuture<Long>> poll, AtomicBoolean isClosed) {
-    var unused = poll.apply(position).whenComplete((next, failure) -> {
+    var _ = poll.apply(position).whenComplete((next, failure) -> {
       if (failure != null) {
         System.err.println("A subscriber has failed: " + failure);
       } else if (!isClosed.get()) {

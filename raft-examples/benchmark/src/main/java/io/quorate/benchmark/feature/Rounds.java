@@ -59,7 +59,7 @@ final class Rounds {
     if (!warmUp.isZero()) {
       Duration time = samples.isEmpty() ? warmUp : warmUp.dividedBy(LATER_WARM_UP_DIVISOR);
       candidates.forEach((name, turn) -> {
-        var unused = take(name, turn, time);
+        var _ = take(name, turn, time);
       });
     }
     for (int round = 1; round <= rounds; round++) {

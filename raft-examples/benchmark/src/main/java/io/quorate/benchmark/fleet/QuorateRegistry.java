@@ -127,7 +127,7 @@ record QuorateRegistry(
       try {
         structures.map("settings").set("setting", value);
         return true;
-      } catch (RaftException e) {
+      } catch (RaftException _) {
         return false;
       }
     }

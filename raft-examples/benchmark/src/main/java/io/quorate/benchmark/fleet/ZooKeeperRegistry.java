@@ -77,7 +77,7 @@ public record ZooKeeperRegistry(
     public boolean isReady() {
       try {
         return FourLetterWordMain.send4LetterWord(LOOPBACK, port, "srvr").contains("Mode: ");
-      } catch (IOException | X509Exception e) {
+      } catch (IOException | X509Exception _) {
         return false;
       }
     }
@@ -147,7 +147,7 @@ public record ZooKeeperRegistry(
       try {
         client.create().orSetData().forPath(SETTING, value.getBytes(UTF_8));
         return true;
-      } catch (KeeperException e) {
+      } catch (KeeperException _) {
         return false;
       }
     }

@@ -47,7 +47,7 @@ public final class Background {
   public void writeOnceLeading() {
     CompletableFuture<Long> result = new CompletableFuture<>();
     firstWrite = result;
-    var unused = inThread(() -> {
+    var _ = inThread(() -> {
       while (!result.isDone()) {
         if (target.takesLoad()
             && target

@@ -58,7 +58,7 @@ final class JRaftForwarder {
   record Processor(JRaftServer server) implements RpcProcessor<GetFileResponse> {
     @Override
     public void handleRequest(RpcContext context, GetFileResponse request) {
-      CompletableFuture<?> unused = server
+      CompletableFuture<?> _ = server
           .propose(request.getData().toByteArray())
           .whenComplete((result, failure) ->
               context.sendResponse(message(failure == null ? result : new byte[0])));

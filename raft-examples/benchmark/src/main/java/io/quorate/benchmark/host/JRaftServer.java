@@ -194,7 +194,7 @@ final class JRaftServer implements Target {
       try {
         state.restore(Files.readAllBytes(Path.of(reader.getPath(), SNAPSHOT_FILE)));
         return true;
-      } catch (IOException e) {
+      } catch (IOException _) {
         return false;
       }
     }

@@ -3,7 +3,6 @@ package io.quorate.benchmark.host;
 
 import io.quorate.benchmark.engine.LoadResult;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -66,7 +65,7 @@ final class WaitingCallers {
         throw new IllegalStateException(running.getCount() + " requests do not end");
       }
       // A follower's last read may need a heartbeat, and SOFAJRaft has a long timeout here.
-      CompletableFuture<?> unused = target.read();
+      var _ = target.read();
     }
   }
 

@@ -47,7 +47,7 @@ final class Callers {
   /** Proposes more commands. */
   void proposeMore(Server server, int count) {
     for (int i = 0; i < count; i++) {
-      CompletableFuture<?> unused = propose(server, nextCommand());
+      var _ = propose(server, nextCommand());
     }
   }
 

@@ -3,7 +3,6 @@ package io.quorate.testing.misbehaviour;
 
 import java.io.IOException;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +33,7 @@ final class ExhaustedMemory {
       for (int i = 0; i < COMMANDS; i++) {
         try {
           callers.proposeMore(leader, 1);
-        } catch (OutOfMemoryError e) {
+        } catch (OutOfMemoryError _) {
           // The outcome of this command is unknown.
         }
       }
@@ -62,8 +61,8 @@ final class ExhaustedMemory {
 
     trigger.set(UserCode.APPLY, Misbehaviour.EXHAUST_MEMORY);
     try {
-      CompletableFuture<?> unused = cluster.callers().propose(server, command);
-    } catch (OutOfMemoryError e) {
+      var _ = cluster.callers().propose(server, command);
+    } catch (OutOfMemoryError _) {
       // The application was faster than the rest of this call.
     }
     cluster.await(otherwise, hasSprung);
@@ -83,7 +82,7 @@ final class ExhaustedMemory {
       try {
         garbage = new byte[PIECE_BYTES];
         allocated += PIECE_BYTES;
-      } catch (OutOfMemoryError e) {
+      } catch (OutOfMemoryError _) {
         allocated = 0;
       }
     }

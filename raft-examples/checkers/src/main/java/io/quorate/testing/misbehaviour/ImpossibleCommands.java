@@ -48,7 +48,7 @@ final class ImpossibleCommands {
       String command =
           (isImpossible(i) ? JournalStateMachine.IMPOSSIBLE : "") + callers.nextCommand();
       CompletableFuture<?> answer = callers.propose(leader, command);
-      CompletableFuture<?> unused = answer.whenComplete((result, failure) -> free.release());
+      CompletableFuture<?> _ = answer.whenComplete((result, failure) -> free.release());
       answers.add(answer);
     }
     return answers;

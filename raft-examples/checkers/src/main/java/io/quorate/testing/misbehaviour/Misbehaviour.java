@@ -101,7 +101,7 @@ enum Misbehaviour {
 
   private static void callNode(RaftNode<String, Integer> node) {
     node.status();
-    List<CompletableFuture<?>> unused =
+    List<CompletableFuture<?>> _ =
         List.of(node.read(() -> 0), node.snapshot(), node.transferLeadership(node.id()));
   }
 
@@ -109,7 +109,7 @@ enum Misbehaviour {
     try {
       // A wait without a limit would fail at once.
       Waits.get(node.read(() -> 0, Duration.ofMillis(50)), 1, TimeUnit.MINUTES);
-    } catch (ExecutionException e) {
+    } catch (ExecutionException _) {
       // The read fails at its deadline, because the thread that could answer it waits here.
     }
   }

@@ -101,15 +101,15 @@ final class MisbehaviourCheck {
   private CompletableFuture<?> proposeAmongOthers() {
     Callers callers = cluster.callers();
     CompletableFuture<Void> proposed = new CompletableFuture<>();
-    CompletableFuture<?> unused =
+    CompletableFuture<?> _ =
         callers.add(leader.node().read(() -> Waits.join(proposed), ReadConsistency.LOCAL));
     callers.proposeMore(leader, 1);
     CompletableFuture<?> marked =
         callers.propose(leader, JournalStateMachine.MARK + callers.nextCommand());
     if (testCase.code() == UserCode.CALLBACK) {
       // Callbacks run in reverse order, so this one runs after the one that misbehaves.
-      CompletableFuture<?> unusedNext = callers.add(marked.thenRun(() -> {}));
-      CompletableFuture<?> unusedFirst =
+      CompletableFuture<?> _ = callers.add(marked.thenRun(() -> {}));
+      CompletableFuture<?> _ =
           marked.whenComplete((result, failure) -> leader.trigger().pass(UserCode.CALLBACK));
     }
     callers.proposeMore(leader, 5);

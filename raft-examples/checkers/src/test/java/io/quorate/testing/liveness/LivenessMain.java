@@ -57,7 +57,7 @@ public final class LivenessMain {
     } else if (verdict instanceof Verdict.Excused excuse) {
       excused.merge(excuse.excuse(), 1L, Long::sum);
     } else if (verdict instanceof Verdict.Failed failure) {
-      List<Long> seeds = failed.computeIfAbsent(failure.fault(), any -> new ArrayList<>());
+      List<Long> seeds = failed.computeIfAbsent(failure.fault(), _ -> new ArrayList<>());
       seeds.add(seed);
       String line = "FAILED " + failure.fault() + " of seed " + seed + ":";
       if (seeds.size() <= MAX_SHRUNK) {

@@ -298,7 +298,7 @@ final class CanonicalFormTest {
   private static byte[] form(CheckedServer server) {
     try {
       return server.canonicalForm();
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return new byte[0];
     }
   }

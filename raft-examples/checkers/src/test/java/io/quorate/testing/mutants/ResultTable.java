@@ -49,7 +49,7 @@ final class ResultTable {
   /** Takes the results of a later search, and keeps those of other mutants and layers. */
   void update(ResultTable later) {
     later.rows.forEach((mutant, cells) ->
-        rows.computeIfAbsent(mutant, any -> new EnumMap<>(Layer.class)).putAll(cells));
+        rows.computeIfAbsent(mutant, _ -> new EnumMap<>(Layer.class)).putAll(cells));
   }
 
   synchronized void put(Mutant mutant, Layer layer, SearchResult result) {

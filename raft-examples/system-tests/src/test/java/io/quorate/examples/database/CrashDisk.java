@@ -65,7 +65,7 @@ record CrashDisk(Path root) {
     for (File wal : walFiles()) {
       try {
         sizes.append(identity(wal)).append(' ').append(Files.size(wal.toPath())).append('\n');
-      } catch (NoSuchFileException e) {
+      } catch (NoSuchFileException _) {
         // RocksDB has flushed its content to a table.
       }
     }

@@ -76,7 +76,7 @@ final class CrashServer {
       if (words.get(1).equals("open")) {
         server = start.call();
       }
-      var unused = server
+      var _ = server
           .answer(words.get(1), words.subList(2, words.size()))
           .handle((answer, failure) -> failure == null ? "ok " + answer : "unknown " + failure)
           .thenAccept(answer -> System.out.println(words.get(0) + " " + answer));

@@ -195,7 +195,7 @@ class CrashTest {
     for (String other : NAMES) {
       await(() -> other.equals(name) || Long.parseLong(ask(other, "first")) > last + 1);
     }
-    var unused = process(name).ask("open");
+    var _ = process(name).ask("open");
   }
 
   /** Returns the first server that is seen in this phase, or any if the phase was missed. */

@@ -43,7 +43,7 @@ final class Bystanders {
         .start();
     RaftClient<Bytes, Long> client = LocalServers.client(servers.port(0));
     Runnable readFeed = () -> {
-      CompletableFuture<?> unused = client.changes(Integer.MAX_VALUE);
+      var _ = client.changes(Integer.MAX_VALUE);
     };
     readFeed.run();
     Recorder.repeat(200, readFeed);
@@ -78,7 +78,7 @@ final class Bystanders {
     long term = node.status().term();
     Outcomes small = new Outcomes();
     for (int round = 0; round < 3; round++) {
-      CompletableFuture<?> unused = node.transferLeadership();
+      var _ = node.transferLeadership();
       small.send(500, 500, () -> client.propose(SMALL, Duration.ofSeconds(5)));
     }
     String figures = small.describe();
@@ -123,7 +123,7 @@ final class Bystanders {
   }
 
   private static void keepBusy(RaftNode<Bytes, Long> node, AtomicLong turns) {
-    CompletableFuture<?> unused = node.propose(LocalServers.costing(5)).thenRun(() -> {
+    CompletableFuture<?> _ = node.propose(LocalServers.costing(5)).thenRun(() -> {
       turns.incrementAndGet();
       keepBusy(node, turns);
     });

@@ -36,7 +36,7 @@ final class Recorder {
       long number = count[0]++;
       boolean isCommand = number % 5 != 0;
       print("sent", number, isCommand);
-      CompletableFuture<?> unused = (isCommand ? propose.apply(COMMAND) : read.get())
+      CompletableFuture<?> _ = (isCommand ? propose.apply(COMMAND) : read.get())
           .whenComplete((result, failure) ->
               print("ended", number, failure == null, Objects.toString(failure, "")));
     });

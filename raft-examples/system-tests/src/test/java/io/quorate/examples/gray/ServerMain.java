@@ -42,7 +42,7 @@ final class ServerMain implements StateMachine<String, Long> {
         wait(left);
         left = delayMillis - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
     return entry.index();

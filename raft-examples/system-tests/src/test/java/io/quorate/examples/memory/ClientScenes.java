@@ -97,7 +97,7 @@ final class ClientScenes implements AutoCloseable {
         }
         try {
           numbers.end(numbers.begin(Bytes.EMPTY));
-        } catch (OutOfMemoryError e) {
+        } catch (OutOfMemoryError _) {
           // This command is not sent.
         }
       }

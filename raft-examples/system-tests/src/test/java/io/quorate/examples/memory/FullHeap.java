@@ -69,7 +69,7 @@ final class FullHeap {
           next[0] = ballast;
           ballast = next;
         }
-      } catch (OutOfMemoryError e) {
+      } catch (OutOfMemoryError _) {
         // A smaller array may still fit.
       }
     }

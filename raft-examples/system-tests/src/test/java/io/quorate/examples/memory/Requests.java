@@ -21,7 +21,7 @@ final class Requests {
   void add(String name, Supplier<CompletableFuture<?>> request) {
     try {
       futures.put(name, request.get());
-    } catch (OutOfMemoryError e) {
+    } catch (OutOfMemoryError _) {
       // The caller knows of the failure, and has no future.
     }
   }

@@ -143,6 +143,6 @@ final class Disturbances {
   }
 
   private static void tell(Machine machine, String request) {
-    CompletableFuture<?> unused = machine.send(request);
+    var _ = machine.send(request);
   }
 }

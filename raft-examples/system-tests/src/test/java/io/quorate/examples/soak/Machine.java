@@ -175,7 +175,7 @@ final class Machine implements AutoCloseable {
   public void close() throws IOException {
     try (link) {
       kill();
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } finally {
       if (disk.isPresent()) {

@@ -40,7 +40,7 @@ final class Resources {
   /** Asks each running server for its live objects, without waiting for the answers. */
   void measureHeaps(double progress) {
     heaps.forEach((machine, gauge) -> {
-      CompletableFuture<?> unused = machine
+      CompletableFuture<?> _ = machine
           .send("heap")
           .thenAccept(answer -> Machine.resultOf(answer)
               .map(Long::valueOf)

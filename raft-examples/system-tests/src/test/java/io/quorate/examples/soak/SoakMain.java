@@ -93,7 +93,7 @@ final class SoakMain {
     for (String line = input.readLine(); line != null; line = input.readLine()) {
       List<String> words = List.of(line.split(" ", -1));
       List<Long> numbers = words.stream().skip(2).map(Long::valueOf).toList();
-      CompletableFuture<?> unused = answer(words.get(1), numbers)
+      CompletableFuture<?> _ = answer(words.get(1), numbers)
           .handle((answer, failure) -> failure == null ? "ok " + answer : describe(failure))
           .thenAccept(answer -> System.out.println(words.get(0) + " " + answer.replace('\n', ' ')));
     }

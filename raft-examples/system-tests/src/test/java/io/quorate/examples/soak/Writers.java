@@ -32,7 +32,7 @@ final class Writers {
       SplittableRandom own = random.split();
       Thread thread = new Thread(() -> write(writer, own), "writer " + writer);
       thread.setDaemon(true);
-      thread.setUncaughtExceptionHandler((any, e) -> report.problem("a writer failed: " + e));
+      thread.setUncaughtExceptionHandler((_, e) -> report.problem("a writer failed: " + e));
       threads.add(thread);
     }
   }

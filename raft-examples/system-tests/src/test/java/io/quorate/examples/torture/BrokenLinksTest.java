@@ -102,7 +102,7 @@ class BrokenLinksTest {
   }
 
   private static void awaitWrite(Server server) {
-    String unused = Await.value(() -> write(server), answer -> answer.startsWith("ok"));
+    String _ = Await.value(() -> write(server), answer -> answer.startsWith("ok"));
   }
 
   private static String write(Server server) {

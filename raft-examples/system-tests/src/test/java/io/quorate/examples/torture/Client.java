@@ -97,7 +97,7 @@ final class Client implements Runnable {
           compareAndSet(key);
         }
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } finally {
       if (remote != null) {

@@ -135,7 +135,7 @@ final class Cluster implements AutoCloseable {
       for (Server server : servers.values()) {
         server.kill();
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
     network.close();

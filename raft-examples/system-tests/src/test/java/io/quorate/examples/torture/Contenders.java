@@ -44,10 +44,10 @@ final class Contenders {
                 && !end.await(CHECK_MILLIS, TimeUnit.MILLISECONDS)) {
               checks--;
             }
-            String unused = process.apply("unlock " + lock + " " + token).join();
+            var _ = process.apply("unlock " + lock + " " + token).join();
           }
         }
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
       } catch (RuntimeException e) {
         report.problem("a contender for the lock failed: " + e);

@@ -58,7 +58,7 @@ final class FaultInjector implements Runnable {
         Random details = new Random(plan.nextLong());
         cause(fault, millis, details);
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (IOException | RuntimeException e) {
       report.problem("the fault injector failed: " + e);
@@ -187,7 +187,7 @@ final class FaultInjector implements Runnable {
     setClock(-CLOCK_ERROR_MILLIS);
     Optional<ServerStatus> leader = cluster.leader(Group.STRUCTURES);
     if (leader.isPresent() && leader.get().server().equals(withWrongClock.name())) {
-      String unused = withWrongClock
+      var _ = withWrongClock
           .ask("transfer " + Group.STRUCTURES)
           .completeOnTimeout("unknown no answer", 2, TimeUnit.SECONDS)
           .join();

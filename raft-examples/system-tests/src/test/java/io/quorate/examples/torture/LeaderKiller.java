@@ -36,7 +36,7 @@ final class LeaderKiller implements Runnable {
           cluster.awaitAll();
         }
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (IOException | RuntimeException e) {
       report.problem("the leader could not be killed or started: " + e);

@@ -40,7 +40,7 @@ final class Operator implements Runnable {
         Random details = new Random(plan.nextLong());
         work(task, details);
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (IOException | RuntimeException e) {
       report.problem("the operator failed: " + e);

@@ -167,7 +167,7 @@ final class Server {
 
   /** Sends a request and ignores the answer. */
   void tell(String text) {
-    CompletableFuture<?> unused = ask(text);
+    var _ = ask(text);
   }
 
   /** Lets the wall clock of the server jump. The clock keeps its error after a restart. */

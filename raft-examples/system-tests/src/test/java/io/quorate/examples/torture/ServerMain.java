@@ -139,7 +139,7 @@ final class ServerMain {
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     for (String line = input.readLine(); line != null; line = input.readLine()) {
       String[] words = line.split(" ", -1);
-      CompletableFuture<?> unused = describe(answer(Arrays.copyOfRange(words, 1, words.length)))
+      CompletableFuture<?> _ = describe(answer(Arrays.copyOfRange(words, 1, words.length)))
           .thenAccept(answer -> print(words[0] + " " + answer));
     }
   }

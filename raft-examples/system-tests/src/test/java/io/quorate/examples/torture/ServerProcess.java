@@ -168,7 +168,7 @@ public final class ServerProcess {
       try {
         input.write(number + " " + text + "\n");
         input.flush();
-      } catch (IOException e) {
+      } catch (IOException _) {
         return answer; // The process has ended. The reader thread completes the answer.
       }
     }

@@ -92,7 +92,7 @@ public final class SmallDisk implements AutoCloseable {
       if (run("umount", directory.toString()) != 0) {
         throw new IOException("cannot unmount " + directory);
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

@@ -23,7 +23,7 @@ record SpreadRegister(ReplicatedMap<Long> map, String name) {
   }
 
   long set(long value) {
-    boolean unused = write(value).commit();
+    var _ = write(value).commit();
     return value;
   }
 

@@ -90,7 +90,7 @@ final class StructureRequests implements AutoCloseable {
             yield number;
           }
           case "delete" -> {
-            boolean unused = map.delete(name);
+            var _ = map.delete(name);
             yield "null";
           }
           case "getAll" -> new SpreadRegister(map, name).get();
@@ -107,7 +107,7 @@ final class StructureRequests implements AutoCloseable {
   private long increment(String name, long token) {
     try {
       return structures.counter(name).withFence(token).incrementAndGet();
-    } catch (LockOwnershipLostException e) {
+    } catch (LockOwnershipLostException _) {
       return 0;
     }
   }
@@ -146,7 +146,7 @@ final class StructureRequests implements AutoCloseable {
     try {
       lock.unlock();
       return true;
-    } catch (LockOwnershipLostException e) {
+    } catch (LockOwnershipLostException _) {
       return false;
     }
   }

@@ -45,7 +45,7 @@ final class StructuresClient implements Runnable {
           case REGISTER, LIST -> throw new IllegalStateException("no structure: " + key);
         }
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {
       shared.report().problem("a client of the structures failed: " + e);

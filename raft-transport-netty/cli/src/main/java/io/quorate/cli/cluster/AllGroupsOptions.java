@@ -61,7 +61,7 @@ public final class AllGroupsOptions {
         Overview all = Waits.join(ToolClient.of(client).overview(null));
         cluster().turnToOnlyGroup(all);
         if (all.known().isEmpty()) {
-          var unused = cluster().reportsBeforeChange(client); // Waits, or says why nobody answers.
+          var _ = cluster().reportsBeforeChange(client); // Waits, or says why nobody answers.
         } else {
           cluster().checkOthers(all.known());
         }

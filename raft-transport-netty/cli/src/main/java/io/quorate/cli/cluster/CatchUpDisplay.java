@@ -45,11 +45,11 @@ final class CatchUpDisplay implements AutoCloseable {
         try {
           ToolClient tool = ToolClient.of(client);
           show(Waits.get(tool.relay(Waits.get(tool.overview(only)), only)).overview());
-        } catch (ExecutionException e) {
+        } catch (ExecutionException _) {
           // The command reports its own failures, and the next look may succeed.
         }
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       // The command has ended.
     }
   }

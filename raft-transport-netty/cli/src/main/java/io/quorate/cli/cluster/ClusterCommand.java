@@ -135,7 +135,7 @@ public abstract class ClusterCommand implements Callable<Integer> {
 
   /** Waits for a server that runs the group of the client. The failure has the servers' reasons. */
   private void requireGroup(RaftClient<Bytes, Bytes> client, @Nullable GroupId only) {
-    var unused = only == null ? Waits.join(client.reports()) : reports(client);
+    var _ = only == null ? Waits.join(client.reports()) : reports(client);
   }
 
   /**
@@ -149,7 +149,7 @@ public abstract class ClusterCommand implements Callable<Integer> {
     var soon = reports.copy().completeOnTimeout(List.of(), 250, TimeUnit.MILLISECONDS);
     if (Waits.join(soon).isEmpty()) {
       CompletableFuture<@Nullable Overview> all =
-          ToolClient.of(client).overview(null).handle((found, e) -> found);
+          ToolClient.of(client).overview(null).handle((found, _) -> found);
       if (Waits.join(CompletableFuture.anyOf(reports, all)) instanceof Overview overview) {
         turnToOnlyGroup(overview);
         refuseMissingGroup(overview);
@@ -186,9 +186,9 @@ public abstract class ClusterCommand implements Callable<Integer> {
   public final void awaitFirstAnswer(RaftClient<Bytes, Bytes> client, CompletableFuture<?> answer)
       throws InterruptedException {
     if (!Waits.await(answer, TimeUnit.SECONDS.toNanos(1))) {
-      var unused = reports(client);
+      var _ = reports(client);
     }
-    var unused = Waits.join(answer);
+    var _ = Waits.join(answer);
     client.close();
   }
 
@@ -210,7 +210,7 @@ public abstract class ClusterCommand implements Callable<Integer> {
     return ToolClient.of(client)
         .overview(null)
         .<Set<GroupId>>thenApply(Overview::known)
-        .exceptionally(e -> Set.of());
+        .exceptionally(_ -> Set.of());
   }
 
   /**
@@ -312,7 +312,7 @@ public abstract class ClusterCommand implements Callable<Integer> {
     aim(builder);
     String named = namedIdentity();
     if (named != null) {
-      var unused = ArgumentConverters.checked(
+      var _ = ArgumentConverters.checked(
           "--identity or QUORATE_IDENTITY", () -> builder.identity(named));
     }
     Tls tls = tlsOptions.tls();

@@ -49,7 +49,7 @@ public final class DecideCommand extends ClusterCommand {
 
   @Override
   public int run(RaftClient<Bytes, Bytes> client) throws IOException {
-    var unused = reportsBeforeChange(client);
+    var _ = reportsBeforeChange(client);
     String risk = choice.failed
         ? "If a missing server has acknowledged entry " + index + ", that write is lost for good."
         : "No server gets past entry " + index + " until its state machine can apply it.";

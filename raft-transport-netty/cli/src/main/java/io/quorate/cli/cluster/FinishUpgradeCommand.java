@@ -31,12 +31,12 @@ public final class FinishUpgradeCommand extends ClusterCommand {
   public int run(RaftClient<Bytes, Bytes> client) throws IOException, InterruptedException {
     Overview overview = allGroups.isAsked() ? allGroups.among(client) : null;
     if (overview == null) {
-      var unused = reportsBeforeChange(client);
+      var _ = reportsBeforeChange(client);
     }
     confirmation.require(
         "The new rules can fail commands that work now, and there is no way back.");
     if (overview == null) {
-      var unused = Waits.join(ToolClient.of(client).finishUpgrade());
+      var _ = Waits.join(ToolClient.of(client).finishUpgrade());
       output.print(Map.of("finished", true), "The upgrade is finished.");
       return 0;
     }

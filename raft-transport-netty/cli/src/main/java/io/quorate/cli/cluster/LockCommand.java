@@ -51,7 +51,7 @@ public final class LockCommand {
 
     @Override
     public int run(RaftClient<Bytes, Bytes> client) {
-      var unused = reports(client); // It explains a wrong group.
+      var _ = reports(client); // It explains a wrong group.
       Table table = new Table("NAME", "KIND", "TOKEN", "HOLDER", "SECONDS LEFT", "WAITERS");
       List<Map<String, ?>> list = new ArrayList<>();
       for (boolean ofElections : List.of(false, true)) {
@@ -109,7 +109,7 @@ public final class LockCommand {
       if (name.isEmpty() || token <= 0) {
         throw new UsageException("give a name and a token as lock list shows them");
       }
-      var unused = reports(client);
+      var _ = reports(client);
       name = heldName(client);
       String lock = "the lock \"" + Printable.line(name) + "\" with the token " + token;
       confirmation.require("This releases " + lock + ". " + RISK);

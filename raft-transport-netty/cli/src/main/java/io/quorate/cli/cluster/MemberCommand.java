@@ -298,7 +298,7 @@ public final class MemberCommand {
 
     @Override
     boolean isNeeded(ClusterConfiguration members) {
-      var unused = change(MembershipChange.NONE); // A wrong number is no failure of each group.
+      var _ = change(MembershipChange.NONE); // A wrong number is no failure of each group.
       return members.isMember(server) && members.member(server).priority() != priority;
     }
 

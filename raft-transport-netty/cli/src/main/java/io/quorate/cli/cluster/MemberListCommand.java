@@ -70,7 +70,7 @@ final class MemberListCommand extends ClusterCommand {
     overview.groups().forEach((group, reports) -> {
       ClusterConfiguration members = ClusterStatus.best(reports).configuration();
       for (NodeId id : members.members()) {
-        seats.computeIfAbsent(Seat.of(members, id), any -> new ArrayList<>()).add(group);
+        seats.computeIfAbsent(Seat.of(members, id), _ -> new ArrayList<>()).add(group);
       }
     });
     Table table = new Table("SERVER", "ADDRESS", "VOTES", "IN");

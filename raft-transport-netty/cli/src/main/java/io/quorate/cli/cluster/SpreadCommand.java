@@ -44,7 +44,7 @@ public final class SpreadCommand extends ClusterCommand {
       List<GroupId> ignored = Waits.join(ToolClient.of(client)
           .overview(null)
           .thenApply(SpreadCommand::withPriorities)
-          .exceptionally(e -> List.of())
+          .exceptionally(_ -> List.of())
           .completeOnTimeout(List.of(), WARNING_SECONDS, TimeUnit.SECONDS));
       if (!ignored.isEmpty()) {
         output.warn("this command ignores the priorities, which differ in "

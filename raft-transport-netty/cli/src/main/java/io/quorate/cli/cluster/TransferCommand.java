@@ -47,7 +47,7 @@ public final class TransferCommand extends ClusterCommand {
     if (overview != null) {
       return transferAll(client, overview);
     }
-    var unused = reportsBeforeChange(client);
+    var _ = reportsBeforeChange(client);
     NodeId leader = Waits.join(transfer(client));
     output.print(Map.of("leader", leader), leader + " is the leader now");
     return 0;

@@ -65,7 +65,7 @@ public final class UiCommand extends ClusterCommand {
     GroupId only = isGroupNamed() ? group() : null;
     LiveOverview live = tool.liveOverview(only);
     if (!isDown(live.next(List.of()).overview())) {
-      var unused = overview(client, only); // It explains a wrong name, group or certificate.
+      var _ = overview(client, only); // It explains a wrong name, group or certificate.
     }
     var monitor = new ClusterMonitor(cluster(), live, tool.identities(), allowsStopped);
     try (PageServer page = new PageServer(address, monitor.routes())) {

@@ -102,7 +102,7 @@ public final class GroupResults {
     }
     Map<String, List<GroupId>> reasons = new LinkedHashMap<>();
     failed.forEach((group, why) ->
-        reasons.computeIfAbsent(withoutProgress(why), any -> new ArrayList<>()).add(group));
+        reasons.computeIfAbsent(withoutProgress(why), _ -> new ArrayList<>()).add(group));
     reasons.values().stream().limit(MAX_REASONS).forEach(groups -> lines.add(failure(groups)));
     if (reasons.size() > MAX_REASONS) {
       lines.add(

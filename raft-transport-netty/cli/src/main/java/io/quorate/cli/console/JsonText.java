@@ -53,7 +53,7 @@ public final class JsonText {
       if (parser.nextToken() == null || parser.skipChildren().nextToken() != null) {
         throw new CharConversionException("the application's text is not one JSON value");
       }
-    } catch (JsonProcessingException e) {
+    } catch (JsonProcessingException _) {
       throw new CharConversionException("the application's text is not JSON");
     }
   }

@@ -84,7 +84,7 @@ public final class Output {
       // Java has no console either if only the input is redirected, as under xargs.
       int mode = (Integer) Files.getAttribute(Path.of("/dev/fd/1"), "unix:mode");
       return (mode & FILE_TYPE) != CHARACTER_DEVICE;
-    } catch (IOException | UnsupportedOperationException e) {
+    } catch (IOException | UnsupportedOperationException _) {
       return !ProgressBar.isTerminal();
     }
   }

@@ -71,7 +71,7 @@ final class EntryContent {
     Matcher start = JSON_START.matcher(command.toUtf8());
     try {
       return start.lookingAt() ? start.group(1) + JsonText.of(command.from(start.end(1))) : null;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return null; // The command only begins like JSON.
     }
   }
@@ -95,7 +95,7 @@ final class EntryContent {
       if (Printable.isPrintable(text) || asJson(bytes) != null) {
         return text;
       }
-    } catch (CharacterCodingException e) {
+    } catch (CharacterCodingException _) {
       // The content is not text.
     }
     return "0x" + HexFormat.of().formatHex(bytes.toByteArray());

@@ -44,7 +44,7 @@ final class LogSkipCommand extends DirectoryCommand {
   /** Throws no {@link UsageException}, because scripts rely on the exit code 1. */
   private void explainMissingGroup(IllegalStateException failure) throws IOException {
     try (StoppedServer server = StoppedServer.openUntilDamage(directory)) {
-      var unused = log(server);
+      var _ = log(server);
     } catch (UsageException missing) {
       throw new IllegalStateException(missing.getMessage(), failure);
     }

@@ -137,7 +137,7 @@ final class ProcessTree implements AutoCloseable {
     try {
       String all = Files.readString(Path.of("/proc/" + pid + "/stat"), ISO_8859_1);
       return all.substring(all.lastIndexOf(')') + 2).split(" ", -1)[field - 3];
-    } catch (IOException | IndexOutOfBoundsException e) {
+    } catch (IOException | IndexOutOfBoundsException _) {
       return "";
     }
   }
@@ -203,7 +203,7 @@ final class ProcessTree implements AutoCloseable {
   public void close() {
     if (isRunning()) {
       killAll();
-      Process unused = Waits.join(program.onExit());
+      var _ = Waits.join(program.onExit());
     }
   }
 }

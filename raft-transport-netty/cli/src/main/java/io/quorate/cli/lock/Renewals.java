@@ -54,7 +54,7 @@ final class Renewals {
     long now = System.nanoTime();
     if (now - sentAt >= tenthNanos) {
       sentAt = now;
-      CompletableFuture<?> unused = lock.renewAsync(fence).thenAccept(isRenewed -> {
+      CompletableFuture<?> _ = lock.renewAsync(fence).thenAccept(isRenewed -> {
         if (isRenewed) {
           confirmedAt.updateAndGet(last -> now - last > 0 ? now : last);
         } else {

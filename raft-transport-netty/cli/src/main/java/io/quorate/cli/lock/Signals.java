@@ -58,7 +58,7 @@ final class Signals implements AutoCloseable {
           seen.add(name);
           latest = name;
           firstExitCode.complete(Supervisor.SIGNALED + number);
-          boolean unused = received.offer(name);
+          var _ = received.offer(name);
         };
         Object handler = MethodHandleProxies.asInterfaceInstance(
             handlerType, MethodHandles.dropArguments(run.bindTo(note), 0, type));
@@ -66,7 +66,7 @@ final class Signals implements AutoCloseable {
         // A handler would keep the program from inheriting that the caller ignores Ctrl-Z.
         boolean isKept = previousHandlers.get(signal) == ignore && JOB_CONTROL.contains(name);
         handle.invoke(null, signal, isKept ? ignore : handler);
-      } catch (InvocationTargetException e) {
+      } catch (InvocationTargetException _) {
         // This system has no such signal, or the JVM keeps it for itself.
       }
     }

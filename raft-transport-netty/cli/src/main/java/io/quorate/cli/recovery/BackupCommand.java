@@ -153,7 +153,7 @@ public final class BackupCommand extends ClusterCommand {
       try (RaftClient<Bytes, Bytes> ofGroup = ToolClient.forGroup(client, group, overview)) {
         List<ServerReport> reports = Objects.requireNonNull(overview.groups().get(group));
 
-        var unused =
+        var _ =
             online.download(ofGroup, reports, set.fileOf(group), () -> set.markUnconfirmed(group));
       }
     });
@@ -212,7 +212,7 @@ public final class BackupCommand extends ClusterCommand {
     BackupSet set = BackupSet.begin(target, cluster(), "the data of " + stopped.id(), groups);
     writeAll(set, groups, groupResults, group -> {
       set.markUnconfirmed(group);
-      var unused = stopped.backup(group, set.fileOf(group));
+      var _ = stopped.backup(group, set.fileOf(group));
     });
     output.warn(
         warning + " for each group, and lacks all later writes." + (damage == null ? advice : ""));

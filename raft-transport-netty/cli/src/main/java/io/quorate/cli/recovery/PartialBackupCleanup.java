@@ -31,7 +31,7 @@ public final class PartialBackupCleanup implements AutoCloseable {
       for (Path draft : drafts) {
         Files.deleteIfExists(draft);
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // A draft that stays only takes space.
     }
   }
@@ -40,7 +40,7 @@ public final class PartialBackupCleanup implements AutoCloseable {
   public void close() {
     try {
       Runtime.getRuntime().removeShutdownHook(hook);
-    } catch (IllegalStateException e) {
+    } catch (IllegalStateException _) {
       // The program is ending, and the hook runs.
     }
   }

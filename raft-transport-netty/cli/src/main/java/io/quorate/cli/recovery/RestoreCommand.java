@@ -84,7 +84,7 @@ public final class RestoreCommand implements Callable<Integer> {
 
   private int restoreOne() throws IOException {
     // A restore of a damaged file would leave an empty log, from which the server could start.
-    var unused = BackupSet.verify(file);
+    var _ = BackupSet.verify(file);
     Backup backup = Recovery.restore(file, data, self, seeds);
     highestToken.applyTo(data, backup.group());
     BackupCommand.warnIfMarked(file, backup, output);

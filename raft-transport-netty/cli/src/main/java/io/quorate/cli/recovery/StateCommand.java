@@ -87,7 +87,7 @@ public final class StateCommand extends ClusterCommand {
     try {
       // Only the whole snapshot tells whether it is JSON, and a script must not get a part.
       copyState(source, part -> {});
-    } catch (CharConversionException | CharacterCodingException e) {
+    } catch (CharConversionException | CharacterCodingException _) {
       throw new IOException("the state is not JSON. For the built-in structures, use \"quorate"
           + " map\" or \"quorate lock list\". Otherwise use the application's own queries, or"
           + " \"quorate log dump --running\"");
@@ -100,7 +100,7 @@ public final class StateCommand extends ClusterCommand {
 
   private static void copyState(Path source, Consumer<String> out) throws IOException {
     try (InputStream in = Files.newInputStream(source)) {
-      var unused = Backup.read(in);
+      var _ = Backup.read(in);
       StoredSessions.skip(in);
       JsonText.copy(in, out);
     }

@@ -53,7 +53,7 @@ final class Monitoring implements AutoCloseable {
         getClass().getModule().addReads(Class.forName(name).getModule());
       }
       metrics = Prometheus.metricsOf(server);
-    } catch (ClassNotFoundException e) {
+    } catch (ClassNotFoundException _) {
       metrics = () -> {
         throw new IllegalStateException(
             "add raft-micrometer and micrometer-registry-prometheus to this program");

@@ -44,7 +44,7 @@ record ServerSettings(RaftProperties properties, ToolProperties values, boolean 
     try {
       ServerSettings settings =
           file == null ? forDevelopment(overrides) : forCluster(load(file, overrides));
-      Structures.Builder unused = settings.structures(); // It finds the mistakes in the limits.
+      var _ = settings.structures(); // It finds the mistakes in the limits.
       return settings;
     } catch (IllegalArgumentException e) {
       throw new UsageException(Output.reasonOf(e));

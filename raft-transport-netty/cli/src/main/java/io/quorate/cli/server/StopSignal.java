@@ -20,13 +20,13 @@ final class StopSignal implements AutoCloseable {
 
   private void stopAndWait() {
     requested.complete(null);
-    boolean unused = Waits.awaitUninterruptibly(stopped, MAX_STOP.toNanos());
+    var _ = Waits.awaitUninterruptibly(stopped, MAX_STOP.toNanos());
   }
 
   boolean arrivesWithin(Duration time) {
     try {
       return Waits.await(requested, time.toNanos());
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       isInterrupted = true;
       return true;
     }
@@ -40,7 +40,7 @@ final class StopSignal implements AutoCloseable {
     }
     try {
       Runtime.getRuntime().removeShutdownHook(hook);
-    } catch (IllegalStateException e) {
+    } catch (IllegalStateException _) {
       // The JVM is already shutting down.
     }
   }

@@ -41,7 +41,7 @@ public record ChangeSummary(
         List<NodeId> joiners = change.joiners().stream().map(Joiner::id).toList();
         all.computeIfAbsent(
                 List.of(change.description(), joiners),
-                any -> new ChangeSummary(change.description(), joiners, new TreeMap<>(), overview))
+                _ -> new ChangeSummary(change.description(), joiners, new TreeMap<>(), overview))
             .groups
             .put(group, change);
       }

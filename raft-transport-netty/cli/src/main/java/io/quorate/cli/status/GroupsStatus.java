@@ -81,7 +81,7 @@ public final class GroupsStatus {
         .forEach(server -> configured.putIfAbsent(server.id(), server.address()));
     NodeId followed = status.silentLeader();
     if (followed != null) {
-      silentLeaders.computeIfAbsent(followed, any -> new TreeSet<>()).add(group);
+      silentLeaders.computeIfAbsent(followed, _ -> new TreeSet<>()).add(group);
     }
     if (status.leader() == null) {
       leaderless.add(group);
@@ -93,14 +93,14 @@ public final class GroupsStatus {
     }
     for (Finding finding : status.findings()) {
       problems
-          .computeIfAbsent(new Problem(finding.kind(), finding.server()), any -> new TreeMap<>())
+          .computeIfAbsent(new Problem(finding.kind(), finding.server()), _ -> new TreeMap<>())
           .put(group, finding);
     }
     status.findings().stream().map(Finding::server).distinct().forEach(id -> counts(id).problems++);
   }
 
   private Counts counts(NodeId server) {
-    return servers.computeIfAbsent(server, any -> new Counts());
+    return servers.computeIfAbsent(server, _ -> new Counts());
   }
 
   /** Returns whether every group has a leader, and no server has failed to tell all its groups. */
@@ -153,7 +153,7 @@ public final class GroupsStatus {
   private static Map<Finding, List<GroupId>> byWords(SortedMap<GroupId, Finding> problem) {
     Map<Finding, List<GroupId>> groups = new LinkedHashMap<>();
     problem.forEach((group, finding) ->
-        groups.computeIfAbsent(finding, any -> new ArrayList<>()).add(group));
+        groups.computeIfAbsent(finding, _ -> new ArrayList<>()).add(group));
     Finding first = groups.keySet().iterator().next();
     // The words about a silent server differ only in the time.
     return groups.size() <= MAX_SINGLE && !FindingKind.NO_ANSWER.is(first.kind())

@@ -194,7 +194,7 @@ public final class ClusterMonitor {
   private static @Nullable GroupId groupIn(Map<String, String> query) {
     try {
       return new GroupId(Long.parseLong(query.getOrDefault("group", "")));
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return null; // The page says that it shows another group than the typed one.
     }
   }

@@ -110,7 +110,7 @@ final class EventList {
     Set<String> present = problemsOf(now);
     findingsDueAt.keySet().retainAll(present);
     for (String problem : present) {
-      long dueAt = findingsDueAt.computeIfAbsent(problem, any -> now.time() + FINDING_MILLIS);
+      long dueAt = findingsDueAt.computeIfAbsent(problem, _ -> now.time() + FINDING_MILLIS);
       if (before.time() < dueAt && dueAt <= now.time()) {
         note(now, "New finding: " + problem + ".");
       }
@@ -137,7 +137,7 @@ final class EventList {
       NodeId former = leaders.get(group.id());
       if (group.leader() != null && former != null && !former.equals(group.leader())) {
         changes
-            .computeIfAbsent(group.leader() + " took over from " + former, any -> new ArrayList<>())
+            .computeIfAbsent(group.leader() + " took over from " + former, _ -> new ArrayList<>())
             .add(group.id());
       }
     }

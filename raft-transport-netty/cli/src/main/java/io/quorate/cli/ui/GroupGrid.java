@@ -37,7 +37,7 @@ final class GroupGrid {
     Map<String, List<GroupView>> led = new TreeMap<>();
     sample.servers().forEach(server -> led.put(server.value(), new ArrayList<>()));
     groups.forEach(
-        group -> led.computeIfAbsent(Objects.toString(group.leader(), ""), any -> new ArrayList<>())
+        group -> led.computeIfAbsent(Objects.toString(group.leader(), ""), _ -> new ArrayList<>())
             .add(group));
     List<Object> rows = new ArrayList<>();
     led.forEach((leader, own) -> {

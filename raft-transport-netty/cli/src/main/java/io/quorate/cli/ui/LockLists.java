@@ -102,7 +102,7 @@ final class LockLists {
   }
 
   private Listing listing(Key key, Overview overview) {
-    Listing listing = listings.computeIfAbsent(key, any -> new Listing());
+    Listing listing = listings.computeIfAbsent(key, _ -> new Listing());
     if (millis.getAsLong() >= listing.dueAt) {
       listing.dueAt = Long.MAX_VALUE;
       servers.ask(

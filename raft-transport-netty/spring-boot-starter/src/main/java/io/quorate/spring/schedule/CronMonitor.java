@@ -29,7 +29,7 @@ public final class CronMonitor implements BeanPostProcessor, AutoCloseable {
 
   /** Runs this look regularly, until the application has closed. */
   public void add(Runnable look) {
-    var unused = timer.scheduleWithFixedDelay(
+    var _ = timer.scheduleWithFixedDelay(
         () -> run(look), PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
   }
 

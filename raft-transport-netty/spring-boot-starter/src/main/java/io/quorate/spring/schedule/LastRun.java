@@ -43,7 +43,7 @@ public record LastRun(
           ? Optional.empty()
           : Optional.of(new LastRun(
               Instant.parse(words[0]), Instant.parse(words[1]), words[2], waitingIn(words)));
-    } catch (DateTimeParseException e) {
+    } catch (DateTimeParseException _) {
       return Optional.empty();
     }
   }
@@ -53,7 +53,7 @@ public record LastRun(
       return words.length < 6 || !words[3].equals(WAITS)
           ? null
           : new Waiting(Instant.parse(words[4]), Instant.parse(words[5]));
-    } catch (DateTimeParseException e) {
+    } catch (DateTimeParseException _) {
       return null;
     }
   }

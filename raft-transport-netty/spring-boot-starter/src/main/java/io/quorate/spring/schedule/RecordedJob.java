@@ -167,10 +167,9 @@ public final class RecordedJob {
     LastRun found = LastRun.parse(stored.value()).orElse(null);
     Instant late = found == null ? null : lateRun(found, since);
     if (found == null) {
-      boolean unused = store.write(stored, LastRun.none(now).text());
+      var _ = store.write(stored, LastRun.none(now).text());
     } else if (late != null) {
-      boolean unused =
-          store.write(stored, found.with(new LastRun.Waiting(late, now)).text());
+      var _ = store.write(stored, found.with(new LastRun.Waiting(late, now)).text());
     }
   }
 
@@ -293,7 +292,7 @@ public final class RecordedJob {
       Versioned<String> stored = store.read();
       // Another leader may have added a note meanwhile.
       if (LastRun.parse(stored.value()).map(found -> found.with(null)).equals(Optional.of(run))) {
-        boolean unused = store.write(stored, ended.text());
+        var _ = store.write(stored, ended.text());
       }
     } catch (RuntimeException e) {
       LOG.warn("The end of {} is not recorded, so its start counts: {}", name, e.toString());

@@ -247,7 +247,7 @@ public final class RunningClient {
     }
     try {
       chooseLane(call, System.nanoTime());
-    } catch (OutOfMemoryError e) {
+    } catch (OutOfMemoryError _) {
       beginOnce(call, dispatcher); // Nobody else would end the call.
     }
   }
@@ -353,7 +353,7 @@ public final class RunningClient {
     OverviewServers servers = overviewServers(deadline);
     return hasOtherGroups(deadline)
         .thenComposeAsync(
-            any -> OverviewRound.start(servers, destination.given(), only), network.loop());
+            _ -> OverviewRound.start(servers, destination.given(), only), network.loop());
   }
 
   /** Lets the servers of an overview fetch the reports of its silent members. */
@@ -361,7 +361,7 @@ public final class RunningClient {
       Overview direct, @Nullable GroupId only, long deadline) {
     OverviewServers servers = overviewServers(deadline);
     return CompletableFuture.completedFuture(direct)
-        .thenComposeAsync(any -> RelayRound.start(servers, direct, only), network.loop());
+        .thenComposeAsync(_ -> RelayRound.start(servers, direct, only), network.loop());
   }
 
   /**
@@ -407,7 +407,7 @@ public final class RunningClient {
     if (owner != null) {
       try {
         network.loop().execute(this::endAll);
-      } catch (RejectedExecutionException e) {
+      } catch (RejectedExecutionException _) {
         // The owner is closed, and has ended the calls.
       }
       return;
@@ -420,7 +420,7 @@ public final class RunningClient {
     } else {
       try {
         network.loop().submit(this::endAll).awaitUninterruptibly(1, TimeUnit.SECONDS);
-      } catch (RejectedExecutionException e) {
+      } catch (RejectedExecutionException _) {
         return; // Another thread has just closed the client.
       }
     }

@@ -29,8 +29,8 @@ public final class ClusterProof {
    */
   public static void prepare() {
     try {
-      Mac unused = Mac.getInstance(ALGORITHM);
-    } catch (GeneralSecurityException e) {
+      var _ = Mac.getInstance(ALGORITHM);
+    } catch (GeneralSecurityException _) {
       // A server without peers needs no proof, and any other one reports this in its handshake.
     }
   }

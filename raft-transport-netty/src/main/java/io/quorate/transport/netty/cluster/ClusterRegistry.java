@@ -107,8 +107,8 @@ public final class ClusterRegistry {
       emptySeeds.add(group);
     }
     for (NodeId member : view.configuration().members()) {
-      CommonGroups common = members.computeIfAbsent(
-          member, any -> new CommonGroups(new TreeSet<>(), new TreeSet<>()));
+      CommonGroups common =
+          members.computeIfAbsent(member, _ -> new CommonGroups(new TreeSet<>(), new TreeSet<>()));
       common.all.add(group);
       if (present.hasSecret()) {
         common.withSecret.add(group);

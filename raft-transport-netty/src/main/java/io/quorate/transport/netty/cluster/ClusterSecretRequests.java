@@ -95,8 +95,7 @@ public final class ClusterSecretRequests {
         // Forget the questions of former members.
         questions.keySet().removeIf(isMember.negate());
       }
-      Map<String, ByteString> known =
-          questions.computeIfAbsent(asking, any -> new LinkedHashMap<>());
+      Map<String, ByteString> known = questions.computeIfAbsent(asking, _ -> new LinkedHashMap<>());
       known.put(host, asked);
       if (known.size() > MAX_QUESTIONS) {
         known.remove(known.keySet().iterator().next());

@@ -101,7 +101,7 @@ public final class KeepAlive extends ChannelInboundHandlerAdapter {
               },
               delay < tickNanos / 2 ? delay + tickNanos : delay,
               TimeUnit.NANOSECONDS);
-    } catch (OutOfMemoryError e) {
+    } catch (OutOfMemoryError _) {
       connection.close("there is no memory for its keep-alive");
     }
   }

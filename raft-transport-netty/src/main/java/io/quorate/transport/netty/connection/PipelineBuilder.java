@@ -11,7 +11,7 @@ public abstract class PipelineBuilder extends ChannelInitializer<Channel> {
 
   @Override
   public final void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-    var unused = ctx.close();
+    var _ = ctx.close();
     FrameHandler.logClosed(ctx.channel(), cause);
   }
 }

@@ -105,7 +105,7 @@ public final class QuietKeepAlive extends ChannelInboundHandlerAdapter {
     try {
       timer =
           connection.channel().eventLoop().schedule(this::tick, delayNanos, TimeUnit.NANOSECONDS);
-    } catch (OutOfMemoryError e) {
+    } catch (OutOfMemoryError _) {
       connection.close("there is no memory for its keep-alive");
     }
     tickAt = now + delayNanos;

@@ -141,7 +141,7 @@ public final class ConnectionEvents {
    */
   public void refusedCaller(String remote, Refusal refusal) {
     RefusalReason reason = RefusalFrames.reasonOf(refusal);
-    refused(remote, refusal, callerLimits.computeIfAbsent(reason, any -> new LogLimit()));
+    refused(remote, refusal, callerLimits.computeIfAbsent(reason, _ -> new LogLimit()));
   }
 
   private void refused(String remote, Refusal refusal, @Nullable LogLimit limit) {
@@ -190,7 +190,7 @@ public final class ConnectionEvents {
           LOG.error("{}: the transport's listener failed", self, e);
         }
       });
-    } catch (RejectedExecutionException e) {
+    } catch (RejectedExecutionException _) {
       LOG.debug(
           "{}: the transport's listener misses an event, because it is too far behind or closed",
           self);

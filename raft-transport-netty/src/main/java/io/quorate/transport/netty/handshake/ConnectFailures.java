@@ -71,9 +71,9 @@ final class ConnectFailures {
     } catch (ConnectException e) {
       // Some JDKs add the address or the name of the call.
       learned = FrameHandler.describe(e).replaceFirst("(:| \\().*", "");
-    } catch (SocketTimeoutException e) {
+    } catch (SocketTimeoutException _) {
       // This system does not refuse at once, so a further attempt would only block again.
-    } catch (IOException e) {
+    } catch (IOException _) {
       return ""; // There may be a free file descriptor next time.
     }
     refusal = learned;

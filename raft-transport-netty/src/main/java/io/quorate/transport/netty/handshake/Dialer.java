@@ -133,7 +133,7 @@ public final class Dialer {
     }
     try {
       resolver.execute(() -> onLoop(resolve(address, caller, attempt, deadline)));
-    } catch (RejectedExecutionException e) {
+    } catch (RejectedExecutionException _) {
       attempt.failed(DialFailure.of("closed"));
     } catch (OutOfMemoryError e) {
       // The executor could not start a thread.
@@ -152,7 +152,7 @@ public final class Dialer {
           settings.nameResolver().resolve(address.host()).stream().distinct().toList();
       found = hosts.size();
       return () -> connect(hosts, address.port(), caller, attempt);
-    } catch (UnknownHostException e) {
+    } catch (UnknownHostException _) {
       return () -> attempt.failed(DialFailure.of("unknown host " + address.host()));
     } catch (Throwable e) {
       String why = "cannot resolve " + address.host() + ": " + FrameHandler.describe(e);
@@ -183,7 +183,7 @@ public final class Dialer {
     }
     try {
       loop().execute(task);
-    } catch (RejectedExecutionException e) {
+    } catch (RejectedExecutionException _) {
       LOG.debug("ignored the outcome of an attempt to connect, because the transport is closed");
     }
   }

@@ -146,7 +146,7 @@ public final class SeedCallers {
     }
     Introduction told = hello.getIntroduction();
     Known known = callers.size() < MAX_CALLERS
-        ? callers.computeIfAbsent(caller, any -> new Known())
+        ? callers.computeIfAbsent(caller, _ -> new Known())
         : callers.getOrDefault(caller, further);
     if (!showsLostDisk(local.clusters(), told)) {
       return;

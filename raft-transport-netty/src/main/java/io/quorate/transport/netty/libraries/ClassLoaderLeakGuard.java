@@ -44,7 +44,7 @@ public final class ClassLoaderLeakGuard {
           thread.join();
           task.cancel(false); // Only if the thread has died before it ran the task.
           return task.get();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
           interrupted = true;
         }
       }

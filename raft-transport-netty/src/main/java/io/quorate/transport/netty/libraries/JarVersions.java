@@ -59,7 +59,7 @@ final class JarVersions {
       Properties properties = new Properties();
       properties.load(readBeside(member, "META-INF/io.netty.versions.properties"));
       add(artifact, properties.getProperty(artifact + ".version"));
-    } catch (IOException | IllegalArgumentException e) {
+    } catch (IOException | IllegalArgumentException _) {
       // The version stays unknown.
     }
   }
@@ -72,7 +72,7 @@ final class JarVersions {
       if ("com.google.protobuf".equals(manifest.getValue("Bundle-SymbolicName"))) {
         add(PROTOBUF, manifest.getValue("Bundle-Version"));
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The version stays unknown.
     }
   }

@@ -110,7 +110,7 @@ public final class Libraries {
       Hello hello = Hello.newBuilder()
           .setIntroduction(Introduction.newBuilder().setGroup(1))
           .build();
-      Hello unused = DiscardUnknownFieldsParser.wrap(Hello.parser()).parseFrom(hello.toByteArray());
+      var _ = DiscardUnknownFieldsParser.wrap(Hello.parser()).parseFrom(hello.toByteArray());
     }
   }
 

@@ -262,7 +262,7 @@ public final class ClientLink {
           connection.close("closed");
         }
       });
-    } catch (RejectedExecutionException e) {
+    } catch (RejectedExecutionException _) {
       LOG.debug("the client of {} was closed before", address);
     }
   }

@@ -76,7 +76,7 @@ public final class ListedIdentities {
       unverified.remove(address);
       return address + doubt;
     }
-    unverified.computeIfAbsent(address, any -> new HashMap<>()).putAll(listed);
+    unverified.computeIfAbsent(address, _ -> new HashMap<>()).putAll(listed);
     verifyFurther();
     return null;
   }
@@ -114,7 +114,7 @@ public final class ListedIdentities {
 
   private void onGiven(NodeAddress address, GroupId group, String identity) {
     SortedMap<GroupId, String> differing =
-        disagreements.computeIfAbsent(address, any -> new TreeMap<>());
+        disagreements.computeIfAbsent(address, _ -> new TreeMap<>());
     differing.remove(group);
     Named known = identities.get(group);
     if (identity.isEmpty()) {

@@ -186,18 +186,18 @@ public final class OverviewRound {
   /** Notes who answers. Returns false if this server has answered at another address before. */
   private boolean identify(Visit visit, NodeId server) {
     visit.server = server;
-    return answering.computeIfAbsent(server, any -> visit).equals(visit);
+    return answering.computeIfAbsent(server, _ -> visit).equals(visit);
   }
 
   private void add(GroupId group, ServerReport report) {
-    reports.computeIfAbsent(group, any -> new TreeMap<>()).put(report.status().self(), report);
+    reports.computeIfAbsent(group, _ -> new TreeMap<>()).put(report.status().self(), report);
     addMembers(report.status().configuration(), members);
   }
 
   static void addMembers(ClusterConfiguration configuration, Map<NodeId, Set<String>> members) {
     for (NodeId member : configuration.members()) {
       members
-          .computeIfAbsent(member, any -> new TreeSet<>())
+          .computeIfAbsent(member, _ -> new TreeSet<>())
           .add(ClientAddress.of(configuration.member(member)));
     }
   }

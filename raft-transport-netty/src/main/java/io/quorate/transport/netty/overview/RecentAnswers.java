@@ -79,7 +79,7 @@ final class RecentAnswers implements OverviewRound.Servers {
       ClientRequest.Action action,
       BiConsumer<@Nullable ClientResponse, String> handler) {
     Exchange exchange =
-        exchanges.computeIfAbsent(new Question(server, group, action), any -> new Exchange());
+        exchanges.computeIfAbsent(new Question(server, group, action), _ -> new Exchange());
     if (!exchange.isOpen) {
       exchange.isOpen = true;
       exchange.askedAt = millis.getAsLong();

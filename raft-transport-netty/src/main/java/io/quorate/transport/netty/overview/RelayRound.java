@@ -113,7 +113,7 @@ public final class RelayRound {
   }
 
   private void addReports(GroupId group, List<ServerReport> reports) {
-    List<ServerReport> all = groups.computeIfAbsent(group, any -> new ArrayList<>());
+    List<ServerReport> all = groups.computeIfAbsent(group, _ -> new ArrayList<>());
     all.addAll(reports);
     all.sort(Comparator.comparing(one -> one.status().self()));
   }
@@ -130,7 +130,7 @@ public final class RelayRound {
           .findFirst()
           .map(NodeAddress::of)
           .orElse(ofRelay);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return ofRelay;
     }
   }

@@ -228,7 +228,7 @@ public final class Outgoing {
   private void onLoop(Runnable task) {
     try {
       loop.execute(task);
-    } catch (RejectedExecutionException e) {
+    } catch (RejectedExecutionException _) {
       LOG.debug("the links stay as they are, because the transport is closed");
     }
   }

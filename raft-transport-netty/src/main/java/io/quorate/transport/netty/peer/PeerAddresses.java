@@ -110,9 +110,7 @@ public final class PeerAddresses {
 
   /** Counts a group with this address. Returns whether it is the first one. */
   private boolean add(NodeId node, String address) {
-    return stated
-            .computeIfAbsent(node, any -> new LinkedHashMap<>())
-            .merge(address, 1, Integer::sum)
+    return stated.computeIfAbsent(node, _ -> new LinkedHashMap<>()).merge(address, 1, Integer::sum)
         == 1;
   }
 

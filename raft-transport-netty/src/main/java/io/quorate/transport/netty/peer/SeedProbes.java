@@ -127,7 +127,7 @@ final class SeedProbes {
   private void scheduleCheck() {
     if (!isCheckScheduled && !unanswered.isEmpty() && connection.channel().isOpen()) {
       isCheckScheduled = true;
-      Future<?> unused = connection
+      Future<?> _ = connection
           .channel()
           .eventLoop()
           .schedule(this::check, CHECK_MILLIS, TimeUnit.MILLISECONDS);

@@ -201,7 +201,7 @@ public final class BackupDownload {
       return unlessBack != null && servers.contains(unlessBack)
           ? Optional.empty()
           : Optional.of(beginAtFirst(servers, Fields.NONE));
-    } catch (RaftException | CompletionException e) {
+    } catch (RaftException | CompletionException _) {
       return Optional.empty(); // The failure of the present source is the one to report.
     }
   }

@@ -57,7 +57,7 @@ public final class ForceConfigurationCall {
 
   public CompletableFuture<ClusterConfiguration> start() {
     CompletableFuture<ClusterConfiguration> result = new RequestFuture<>(NetworkThread::isCurrent);
-    CompletableFuture<?> unused = run().whenComplete((forced, failure) -> {
+    CompletableFuture<?> _ = run().whenComplete((forced, failure) -> {
       if (failure == null) {
         result.complete(forced);
       } else {

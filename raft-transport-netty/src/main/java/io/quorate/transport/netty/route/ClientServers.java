@@ -223,7 +223,7 @@ public final class ClientServers {
   }
 
   private History history(NodeAddress address) {
-    return histories.computeIfAbsent(address, any -> new History());
+    return histories.computeIfAbsent(address, _ -> new History());
   }
 
   public boolean hasHelpedSince(NodeAddress address, long time) {

@@ -48,7 +48,7 @@ public final class ConnectionKeeper {
     try {
       timer.after(TICK_MILLIS, this::tick);
       isPlanned = true;
-    } catch (OutOfMemoryError e) {
+    } catch (OutOfMemoryError _) {
       // The next call tries again.
     }
   }

@@ -54,7 +54,7 @@ final class CertificateMonitor {
   /** Begins the checks, which end with the event loop. */
   void start() {
     if (local.settings().usesTls()) {
-      Future<?> unused = dialer.loop().scheduleWithFixedDelay(this::tick, 1, 1, TimeUnit.SECONDS);
+      Future<?> _ = dialer.loop().scheduleWithFixedDelay(this::tick, 1, 1, TimeUnit.SECONDS);
     }
   }
 
@@ -119,7 +119,7 @@ final class CertificateMonitor {
       peers.keySet().retainAll(connected.keySet());
       problems.keySet().retainAll(connected.keySet());
       connected.forEach((id, address) -> peers.computeIfAbsent(id, Peer::new).tick(address));
-    } catch (OutOfMemoryError e) {
+    } catch (OutOfMemoryError _) {
       // The next tick tries again. After an exception, there would be none.
     }
   }

@@ -29,7 +29,7 @@ final class FailoverClasses {
       for (String name : names.lines().toList()) {
         Class.forName(RaftNode.class.getPackageName() + "." + name);
       }
-    } catch (IOException | ClassNotFoundException e) {
+    } catch (IOException | ClassNotFoundException _) {
       // A repackaged jar may lack the list or have other names. Its failover is only slower.
     }
   }

@@ -86,7 +86,7 @@ final class OperatorLog {
         return responder;
       }
       request = ClientRequest.fromBytes(bytes);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return responder; // The receiver cannot read it either, and refuses it.
     }
     Action action = request.action();

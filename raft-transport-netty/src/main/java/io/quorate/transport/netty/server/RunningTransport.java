@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.server;
 
-import io.netty.util.concurrent.Future;
 import io.quorate.message.Message;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterNumber;
@@ -213,7 +212,7 @@ public final class RunningTransport {
   }
 
   private void after(long nanos, Runnable task) {
-    Future<?> unused = network.loop().schedule(task, nanos, TimeUnit.NANOSECONDS);
+    var _ = network.loop().schedule(task, nanos, TimeUnit.NANOSECONDS);
   }
 
   /** Closes the connections that this server has accepted before it knew any of its groups. */

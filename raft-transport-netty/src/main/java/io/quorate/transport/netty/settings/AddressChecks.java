@@ -15,7 +15,7 @@ public final class AddressChecks {
   public static boolean isValid(String text) {
     try {
       return NodeAddress.of(text).port() > 0;
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return false;
     }
   }

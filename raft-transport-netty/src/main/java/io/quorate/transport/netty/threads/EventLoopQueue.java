@@ -56,7 +56,7 @@ public final class EventLoopQueue<T> {
     if (scheduled.compareAndSet(false, true)) {
       try {
         wakeLoop.run();
-      } catch (RejectedExecutionException e) {
+      } catch (RejectedExecutionException _) {
         // Reset the flag before the queue is emptied. Items that were added before the reset are
         // handled here. After the reset, each thread handles its own item.
         scheduled.set(false);

@@ -87,7 +87,7 @@ final class EventLoops {
     }
     try {
       LOG.error("the network thread failed between two tasks, and continues", failure);
-    } catch (Throwable e) {
+    } catch (Throwable _) {
       // There is no memory for the message.
     }
     Thread.interrupted();

@@ -50,7 +50,7 @@ public final class LoopTimer {
 
   public void afterNanos(long nanos, Runnable action) {
     if (!isClosed) {
-      Future<?> unused = loop.schedule(() -> runUnlessClosed(action), nanos, TimeUnit.NANOSECONDS);
+      Future<?> _ = loop.schedule(() -> runUnlessClosed(action), nanos, TimeUnit.NANOSECONDS);
     }
   }
 

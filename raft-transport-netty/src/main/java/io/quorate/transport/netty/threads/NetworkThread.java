@@ -129,7 +129,7 @@ public final class NetworkThread {
   public void prepareResolver() {
     try {
       resolver.prestartCoreThread();
-    } catch (OutOfMemoryError e) {
+    } catch (OutOfMemoryError _) {
       // Each attempt to connect tries again, and reports its failure.
     }
   }

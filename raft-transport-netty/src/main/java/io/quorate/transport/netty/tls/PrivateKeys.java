@@ -28,7 +28,7 @@ final class PrivateKeys {
       return key.type() == Der.SEQUENCE
           && key.child(0).type() == Der.INTEGER
           && key.children().size() > 1;
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return false;
     }
   }

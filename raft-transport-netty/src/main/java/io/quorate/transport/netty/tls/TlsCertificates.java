@@ -173,7 +173,7 @@ final class TlsCertificates {
     try {
       BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
       return attributes.lastModifiedTime() + " " + attributes.size() + " " + attributes.fileKey();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return "not readable";
     }
   }

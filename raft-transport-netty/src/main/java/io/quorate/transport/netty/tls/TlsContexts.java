@@ -216,7 +216,7 @@ record TlsContexts(
     String usual = KeyStore.getDefaultType();
     try {
       return usual.equalsIgnoreCase("PKCS12") ? KeyStore.getInstance("JKS").getType() : usual;
-    } catch (KeyStoreException e) {
+    } catch (KeyStoreException _) {
       return usual;
     }
   }

@@ -109,7 +109,7 @@ final class TlsFile {
     KeyStore store;
     try {
       store = KeyStores.open(bytes, passwords);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
     if (store == null) {
@@ -249,7 +249,7 @@ final class TlsFile {
             "the encryption of the key in " + path + " is not supported (" + e.getMessage()
                 + "): convert it with openssl pkcs8 -topk8 -v2 aes-256-cbc",
             e);
-      } catch (GeneralSecurityException e) {
+      } catch (GeneralSecurityException _) {
         // The next password may fit.
       } catch (IOException | IllegalArgumentException e) {
         throw damaged(e);

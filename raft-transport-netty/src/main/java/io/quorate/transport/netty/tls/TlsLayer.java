@@ -63,7 +63,7 @@ public final class TlsLayer {
       // Each of these tasks starts a thread. If the second were still missing at the process's
       // limit of threads, the first would try to start it after a refresh, and die of the failure.
       threads.execute(() -> {});
-      Future<?> unused =
+      Future<?> _ =
           threads.scheduleWithFixedDelay(() -> refresh(certificates), 1, 1, TimeUnit.SECONDS);
     } catch (OutOfMemoryError e) {
       threads.shutdownNow();
@@ -75,7 +75,7 @@ public final class TlsLayer {
   private static void refresh(TlsCertificates certificates) {
     try {
       certificates.refresh();
-    } catch (OutOfMemoryError e) {
+    } catch (OutOfMemoryError _) {
       // The next call tries again. After an exception, the executor would never call again.
     }
   }

@@ -83,7 +83,7 @@ record Trust(X509TrustManager main, X509TrustManager any, List<X509Certificate> 
         main.checkServerTrusted(rest, ANY_KEY_EXCHANGE);
       }
       return true;
-    } catch (CertificateException e) {
+    } catch (CertificateException _) {
       return false;
     }
   }

@@ -79,7 +79,7 @@ public record ToolProperties(
   public void checkCertificates() throws IOException {
     ScheduledExecutorService threads = Threads.tls("quorate-check");
     try {
-      TlsLayer unused = TlsLayer.of(network.tls(), id, threads);
+      var _ = TlsLayer.of(network.tls(), id, threads);
     } finally {
       threads.shutdown();
     }

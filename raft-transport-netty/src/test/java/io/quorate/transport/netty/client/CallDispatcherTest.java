@@ -155,7 +155,7 @@ class CallDispatcherTest {
   @DisplayName("a command that waits behind too many others says so")
   void waitsForTurn() {
     for (int i = 0; i < SessionLimits.CLIENTS.window(); i++) {
-      CompletableFuture<?> unused = client.propose(1L, Duration.ofMinutes(1));
+      var _ = client.propose(1L, Duration.ofMinutes(1));
     }
     assertThat(client.propose(1L, Duration.ofMillis(1)))
         .failsWithin(Duration.ofSeconds(30))

@@ -79,7 +79,7 @@ class ChangingAddressesTest {
     own.put(
         id,
         node("own", id, host)
-            .storage(MemoryLogStorage.open(disks.computeIfAbsent(id, any -> new MemoryDisk())))
+            .storage(MemoryLogStorage.open(disks.computeIfAbsent(id, _ -> new MemoryDisk())))
             .seeds(seeds)
             .start());
   }
@@ -136,7 +136,7 @@ class ChangingAddressesTest {
 
       var waiting = client.propose("x");
       Await.until(() -> client.<Boolean>ask(
-          any -> client.sender.guard().describeStrangerBesides(Set.of()) != null));
+          _ -> client.sender.guard().describeStrangerBesides(Set.of()) != null));
       assertThat(waiting).isNotDone();
 
       start("a", "127.0.0.20", only);

@@ -97,7 +97,7 @@ class HedgedReadsTest {
   void avoidsSilent() throws InterruptedException {
     client.propose("opens the session").join();
     servers.setAll(Mode.SILENT);
-    var unused = client.propose("x");
+    var _ = client.propose("x");
     Await.until(() -> servers.all.stream().anyMatch(server -> !server.held.isEmpty()));
     long heldAt = System.nanoTime();
     ScriptedServers.Server silent = servers.all.stream()

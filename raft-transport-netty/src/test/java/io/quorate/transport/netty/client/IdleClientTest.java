@@ -81,7 +81,7 @@ class IdleClientTest {
     }
 
     List<NodeAddress> connected(RequestSender lane) {
-      return client.ask(any -> lane.servers().all().stream()
+      return client.ask(_ -> lane.servers().all().stream()
           .filter(server -> lane.servers().link(server).isConnected())
           .toList());
     }
@@ -221,7 +221,7 @@ class IdleClientTest {
               .execute(() -> idle.first.probe(address, System.nanoTime(), status -> {}));
           Await.until(() -> idle.client.ask(known -> known.link(address).isIdle()));
           assertThat(idle.client.<String>ask(
-                  any -> idle.first.guard().describeStrangerBesides(Set.of())))
+                  _ -> idle.first.guard().describeStrangerBesides(Set.of())))
               .contains("another cluster");
         }
       }

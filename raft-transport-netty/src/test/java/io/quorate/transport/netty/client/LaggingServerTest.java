@@ -106,7 +106,7 @@ class LaggingServerTest {
     // one without retries shows that a single refusal moves it, and it may have moved before.
     long sum = succeeds(writerWithoutRetries.propose(100L)) ? 100 : 0;
     assertThat(writerWithoutRetries.propose(1L).join().result()).isEqualTo(sum + 1);
-    boolean unused = succeeds(readerWithoutRetries.query(VALUE));
+    var _ = succeeds(readerWithoutRetries.query(VALUE));
     assertThat(readerWithoutRetries.query(VALUE).join()).isEqualTo(sum + 1);
 
     assertThat(writer.propose(1L).join().result()).isEqualTo(sum + 2);

@@ -79,7 +79,7 @@ class ParkedWatchesTest {
   @Test
   @DisplayName("the condition of an application runs every 2 s, because it may read a clock")
   void ofApplication() throws InterruptedException {
-    var unused = watch(Codec.utf8(), HOUR);
+    var _ = watch(Codec.utf8(), HOUR);
     assertThat(secondsOf(secondRequest())).isEqualTo(2);
   }
 
@@ -111,7 +111,7 @@ class ParkedWatchesTest {
   @Test
   @DisplayName("the last seconds of a watch are not parked, so an empty result has a recent read")
   void lastRequest() throws InterruptedException {
-    var unused = watch(Duration.ofSeconds(40));
+    var _ = watch(Duration.ofSeconds(40));
     assertThat(secondsOf(secondRequest())).isBetween(3L, 38L);
   }
 
@@ -137,7 +137,7 @@ class ParkedWatchesTest {
     servers.electSecond();
     Await.until(() -> {
       Ask stale = new Ask("name", ReadConsistency.LOCAL, Bytes.EMPTY);
-      var unused = client.start(new QueryCall<>(stale, any -> "", ClientCall.deadlineAfter(HOUR)));
+      var _ = client.start(new QueryCall<>(stale, _ -> "", ClientCall.deadlineAfter(HOUR)));
       for (Held held = servers.a.held.poll(); held != null; held = servers.a.held.poll()) {
         if (WatchTimeoutField.of(held.request()) == null) {
           held.answer(Outcome.DONE);
@@ -177,7 +177,7 @@ class ParkedWatchesTest {
     var watch = watch(HOUR);
     secondRequest();
     servers.a.mode = Mode.ANSWERS;
-    boolean unused = client.ask(known -> {
+    boolean _ = client.ask(known -> {
       known.link(known.current()).redial(System.nanoTime() + HOUR.toNanos());
       return true;
     });

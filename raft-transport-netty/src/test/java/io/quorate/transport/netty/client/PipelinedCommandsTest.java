@@ -53,7 +53,7 @@ class PipelinedCommandsTest {
   private void transferSometimes(int command) {
     if (command % 300 == 150) {
       List<NodeId> all = List.copyOf(cluster.nodes.keySet());
-      CompletableFuture<?> unused = node().transferLeadership(all.get(command / 300 % 3));
+      var _ = node().transferLeadership(all.get(command / 300 % 3));
     }
   }
 

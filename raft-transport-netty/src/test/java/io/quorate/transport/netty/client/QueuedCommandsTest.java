@@ -63,7 +63,7 @@ class QueuedCommandsTest {
         CommandCall<String> call = new CommandCall<>(
             Bytes.utf8("late"), Codec.utf8(), ClientCall.deadlineAfter(Duration.ofDays(1)));
         late.add(call);
-        CompletableFuture<?> unused = client.start(call);
+        var _ = client.start(call);
       }
       Await.until(() -> servers.a.held.size() == 1 + LATE);
       servers.a.next().answer(Outcome.DONE);

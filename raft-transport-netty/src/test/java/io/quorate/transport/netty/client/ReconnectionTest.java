@@ -58,7 +58,7 @@ class ReconnectionTest {
     try (ServerSocket server = RawEnd.listen();
         OneServerClient client = new OneServerClient(HASTY, RawEnd.addressOf(server));
         RawEnd slow = outlast(client, server)) {
-      var unused = ask(client);
+      var _ = ask(client);
       try (RawEnd second = accept(server)) {
         assertWins(slow);
         second.sayWelcomeToClient("cluster", NodeId.of("a"));
@@ -72,7 +72,7 @@ class ReconnectionTest {
     try (ServerSocket server = RawEnd.listen();
         OneServerClient client = new OneServerClient(HASTY, RawEnd.addressOf(server));
         RawEnd silent = outlast(client, server)) {
-      var unused = ask(client);
+      var _ = ask(client);
       try (RawEnd second = accept(server)) {
         assertWins(second);
         assertThat(silent.isClosedByOther()).isTrue();
@@ -135,7 +135,7 @@ class ReconnectionTest {
       Await.until(
           () -> client.ask(known -> known.link(servers.addresses().get(1)).isConnected()));
       servers.a.mode = Mode.SLOW;
-      var unused = client.propose("x");
+      var _ = client.propose("x");
       Await.until(() -> servers.b.statusRequests.get() > 4);
       assertThat(servers.c.statusRequests).hasValue(0);
 

@@ -93,7 +93,7 @@ class RecreatedGroupTest {
   }
 
   private int port(String id) {
-    return ports.computeIfAbsent(id, any -> LoopbackPorts.reserve());
+    return ports.computeIfAbsent(id, _ -> LoopbackPorts.reserve());
   }
 
   private String address(String id) {
@@ -178,7 +178,7 @@ class RecreatedGroupTest {
   private static void awaitRefusal(Supplier<CompletableFuture<?>> request, String... words) {
     // The second request avoids the servers that have refused the first one.
     for (int i = 0; i < 2; i++) {
-      var unused = Await.value(
+      var _ = Await.value(
           () -> failureOf(request.get()),
           failure -> List.of(words).stream().allMatch(failure::contains));
     }

@@ -173,7 +173,7 @@ class SharedThreadTest {
   @Test
   void anInterruptDoesNotReachTheCodeOfTheOtherClient() {
     Query<Void, Boolean> isInterrupted =
-        Query.of("value", Codec.of(any -> Bytes.EMPTY, bytes -> Thread.interrupted()));
+        Query.of("value", Codec.of(_ -> Bytes.EMPTY, bytes -> Thread.interrupted()));
     CompletableFuture<?> interrupted = first
         .watch(REACHED, 1L, Await.LIMIT)
         .thenRun(() -> Thread.currentThread().interrupt());

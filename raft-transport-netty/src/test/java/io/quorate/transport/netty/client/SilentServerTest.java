@@ -108,7 +108,7 @@ class SilentServerTest {
   @DisplayName("requests that fail together count once against a server")
   void failTogether() {
     NodeAddress address = NodeAddress.of("127.0.0.1:1");
-    ClientServers known = new ClientServers(List.of(address), any -> {
+    ClientServers known = new ClientServers(List.of(address), _ -> {
       throw new AssertionError();
     });
     long second = TimeUnit.SECONDS.toNanos(1);

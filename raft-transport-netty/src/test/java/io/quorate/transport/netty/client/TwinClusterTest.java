@@ -80,7 +80,7 @@ class TwinClusterTest {
   }
 
   private static void awaitRefusal(RaftClient<Long, Long> client, String advice) {
-    var unused = Await.value(
+    var _ = Await.value(
         () -> client
             .propose(1L, BRIEF)
             .handle((applied, failure) -> {

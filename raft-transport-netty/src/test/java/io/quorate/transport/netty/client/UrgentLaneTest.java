@@ -82,7 +82,7 @@ class UrgentLaneTest {
     SessionCommand held = commandOf(next("oldest"));
     servers.a.mode = Mode.ANSWERS;
     for (int i = 1; i < SessionLimits.CLIENTS.window(); i++) {
-      var unused = client.propose("x");
+      var _ = client.propose("x");
     }
     Await.until(() -> servers.received() >= SessionLimits.CLIENTS.window());
     servers.a.mode = Mode.SLOW;
@@ -115,7 +115,7 @@ class UrgentLaneTest {
     SessionCommand ordinary = complete("x");
     var late = client.query(ScriptedServers.NAME, "late");
     for (int i = 0; i < 64; i++) {
-      var unused = client.query(ScriptedServers.NAME, "poll");
+      var _ = client.query(ScriptedServers.NAME, "poll");
     }
     servers.a.next();
     int before = servers.a.statusRequests.get();
@@ -162,7 +162,7 @@ class UrgentLaneTest {
   void watches() throws InterruptedException {
     SessionCommand ordinary = complete("x");
     for (int i = 0; i < 500; i++) {
-      var unused = client.watch(ScriptedServers.NAME, "any", Await.LIMIT);
+      var _ = client.watch(ScriptedServers.NAME, "any", Await.LIMIT);
     }
     assertThat(complete("!").session()).isEqualTo(ordinary.session());
   }
@@ -176,7 +176,7 @@ class UrgentLaneTest {
       // Clients get 12 of the 16 connections.
       for (int i = 0; i < 11; i++) {
         others.add(servers.client().shareThreadWith(client).build());
-        var unused = others.get(i).propose("other " + i);
+        var _ = others.get(i).propose("other " + i);
         next("other " + i).answer(Outcome.DONE);
       }
       var backlog = client.propose("x".repeat(100 << 10));

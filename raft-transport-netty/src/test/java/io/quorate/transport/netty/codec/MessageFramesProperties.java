@@ -65,7 +65,7 @@ class MessageFramesProperties {
     messages()
         .sampleStream()
         .limit(20_000)
-        .takeWhile(any -> missing.size() > 1)
+        .takeWhile(_ -> missing.size() > 1)
         .forEach(message -> missing.remove(message.getClass()));
     assertThat(missing).containsExactly(InstallSnapshot.class);
   }

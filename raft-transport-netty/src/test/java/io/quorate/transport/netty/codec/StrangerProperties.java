@@ -172,7 +172,7 @@ class StrangerProperties {
       Wire.damage(frame, noise);
       try {
         return MessageFrames.decode(Wire.decode(frame).get(0), STRANGER, A);
-      } catch (ProtocolException e) {
+      } catch (ProtocolException _) {
         return null;
       }
     }
@@ -216,7 +216,7 @@ class StrangerProperties {
         return new Input.EntriesLoaded(
             load.request(),
             storage.entries(GroupId.FIRST, load.from(), load.through(), load.maxBytes()));
-      } catch (IllegalArgumentException e) {
+      } catch (IllegalArgumentException _) {
         return new Input.EntriesMissing(load.request(), "missing");
       }
     }

@@ -26,7 +26,7 @@ public final class Wire {
    * fuzz test would blame on the input that happens to need them first.
    */
   public static void loadProtobuf() {
-    var unused = Hello.getDescriptor();
+    var _ = Hello.getDescriptor();
   }
 
   public static byte[] encode(FrameType type, MessageLite header, FrameEncoder.Payload payload) {

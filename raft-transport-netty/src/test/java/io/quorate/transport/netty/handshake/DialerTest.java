@@ -203,7 +203,7 @@ class DialerTest {
       try {
         socket.connect(server.getLocalSocketAddress(), 100);
         connected.add(socket);
-      } catch (SocketTimeoutException e) {
+      } catch (SocketTimeoutException _) {
         socket.close();
         return connected;
       }

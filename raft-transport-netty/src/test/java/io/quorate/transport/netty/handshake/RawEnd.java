@@ -94,7 +94,7 @@ public final class RawEnd implements Closeable {
       boolean hasInput = input.read() >= 0;
       input.reset();
       return hasInput;
-    } catch (SocketException | SSLException e) {
+    } catch (SocketException | SSLException _) {
       return false;
     }
   }
@@ -240,7 +240,7 @@ public final class RawEnd implements Closeable {
     try {
       input.readAllBytes();
       return true;
-    } catch (SocketException e) {
+    } catch (SocketException _) {
       return true;
     }
   }

@@ -86,7 +86,7 @@ class GrownClusterTest {
   private RaftServer start(NodeId id, RaftConfig config) throws IOException {
     RaftServer server = RaftServer.builder()
         .transport(NettyTransport.builder("cluster", id).listen(address(id)).build())
-        .storage(MemoryLogStorage.open(disks.computeIfAbsent(id, any -> new MemoryDisk())))
+        .storage(MemoryLogStorage.open(disks.computeIfAbsent(id, _ -> new MemoryDisk())))
         .config(config)
         .seeds(Map.of(A, address(A)))
         .start();
@@ -99,7 +99,7 @@ class GrownClusterTest {
     StateMachine<Long, Long> counter = entry -> sum.addAndGet(entry.command());
     RaftNode<Long, Long> node =
         requireNonNull(servers.get(id)).node(group, counter, Codec.int64()).start();
-    nodes.computeIfAbsent(id, any -> new ArrayList<>()).add(node);
+    nodes.computeIfAbsent(id, _ -> new ArrayList<>()).add(node);
     return node;
   }
 

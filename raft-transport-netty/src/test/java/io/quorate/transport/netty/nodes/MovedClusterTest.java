@@ -148,6 +148,6 @@ class MovedClusterTest {
     return RaftNode.<String, Integer>builder(entry -> entry.command().length(), Codec.utf8())
         .config(Steady.CONFIG)
         .transport(transport)
-        .storage(MemoryLogStorage.open(disks.computeIfAbsent(self, any -> new MemoryDisk())));
+        .storage(MemoryLogStorage.open(disks.computeIfAbsent(self, _ -> new MemoryDisk())));
   }
 }

@@ -298,7 +298,7 @@ class WaitingGroupTest {
   }
 
   private String address(NodeId id) {
-    return addresses.computeIfAbsent(id, any -> FreePorts.next().toString());
+    return addresses.computeIfAbsent(id, _ -> FreePorts.next().toString());
   }
 
   private void start(NodeId id, List<NodeId> seeds, long... groups) throws IOException {
@@ -309,7 +309,7 @@ class WaitingGroupTest {
         .build();
     RaftServer server = RaftServer.builder()
         .transport(transport)
-        .storage(MemoryLogStorage.open(disks.computeIfAbsent(id, any -> new MemoryDisk())))
+        .storage(MemoryLogStorage.open(disks.computeIfAbsent(id, _ -> new MemoryDisk())))
         .config(config)
         .start();
     running.put(id, new Server(server, events, new TreeMap<>()));

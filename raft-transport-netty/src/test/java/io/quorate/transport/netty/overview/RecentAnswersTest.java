@@ -41,7 +41,7 @@ class RecentAnswersTest {
 
   private List<String> after(long millis) {
     now += millis;
-    var unused = answers.answerDue();
+    var _ = answers.answerDue();
     return got;
   }
 

@@ -136,7 +136,7 @@ class AnswersTest {
   private static Message nextMessageAt(ServerSocket server) throws IOException {
     try (RawEnd end = acceptFromB(server)) {
       return end.readMessage(B, A);
-    } catch (EOFException e) {
+    } catch (EOFException _) {
       return nextMessageAt(server);
     }
   }

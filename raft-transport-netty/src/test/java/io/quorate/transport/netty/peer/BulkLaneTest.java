@@ -173,7 +173,7 @@ class BulkLaneTest {
   private @Nullable RawEnd acceptIfAny() throws IOException {
     try {
       return RawEnd.of(server.accept());
-    } catch (SocketTimeoutException e) {
+    } catch (SocketTimeoutException _) {
       return null;
     }
   }

@@ -95,7 +95,7 @@ class LargeEntriesTest {
       end.sayWelcome(CLUSTER, node);
       followers.put(node, end);
     }
-    for (NodeId ignored : nodes) {
+    for (var _ : nodes) {
       assertThat(nextEvent(recorder)).startsWith("connected");
     }
     return a;

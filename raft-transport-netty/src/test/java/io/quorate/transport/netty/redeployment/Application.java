@@ -97,7 +97,7 @@ public final class Application implements RaftListener {
         // The state machine takes no snapshots, but a failure runs the callback too.
         client
             .backup(directory.resolve("backup"))
-            .handle((any, e) -> visit("backup future", 0))
+            .handle((_, _) -> visit("backup future", 0))
             .get();
       }
       if (!allVisited.await(30, TimeUnit.SECONDS)) {

@@ -67,7 +67,7 @@ public final class JacksonNameAliases extends NopAnnotationIntrospector {
       Stream.of(field.getField(), field.getConstructorParameter(), field.getSetter())
           .filter(Objects::nonNull)
           .forEach(member -> aliases
-              .computeIfAbsent(member, any -> ConcurrentHashMap.newKeySet())
+              .computeIfAbsent(member, _ -> ConcurrentHashMap.newKeySet())
               .addAll(others));
     }
   }

@@ -182,7 +182,7 @@ public final class Clients<C, R, S extends StateMachine<C, R>> {
       return future;
     }
     requests.track("command " + proposed.number, incarnation, future);
-    CompletableFuture<?> unused = future.whenComplete((applied, failure) -> {
+    CompletableFuture<?> _ = future.whenComplete((applied, failure) -> {
       // A dead process sends no answer to its client.
       if (incarnation.workers().areAlive()) {
         proposed.ended(applied, failure);
@@ -198,7 +198,7 @@ public final class Clients<C, R, S extends StateMachine<C, R>> {
     CompletableFuture<Applied<R>> future =
         client.propose(new NumberedCommand<>(proposed.number, 0, proposed.command));
     requests.track("remote command " + proposed.number, future);
-    CompletableFuture<?> unused = future.whenComplete(proposed::ended);
+    CompletableFuture<?> _ = future.whenComplete(proposed::ended);
   }
 
   /** A command that is drawn from a seed, and its place in the history. */
@@ -243,7 +243,7 @@ public final class Clients<C, R, S extends StateMachine<C, R>> {
   /** Returns the exception for which a command has been refused, or null if there is none. */
   public static @Nullable Throwable refusalOf(CompletableFuture<?> command) {
     return command.isCompletedExceptionally()
-            && command.handle((any, failure) -> failure).join() instanceof CommandFailedException e
+            && command.handle((_, failure) -> failure).join() instanceof CommandFailedException e
         ? e.getCause()
         : null;
   }
@@ -265,8 +265,8 @@ public final class Clients<C, R, S extends StateMachine<C, R>> {
    */
   private void readFromDeposed(long number) {
     for (Incarnation<C, R, S> deposed : deposedLeaders.get()) {
-      CompletableFuture<?> unused = read(deposed, Freshness.LINEARIZABLE, number);
-      CompletableFuture<?> unusedToo = read(deposed, Freshness.LEASE, number);
+      var _ = read(deposed, Freshness.LINEARIZABLE, number);
+      var _ = read(deposed, Freshness.LEASE, number);
     }
   }
 
@@ -296,7 +296,7 @@ public final class Clients<C, R, S extends StateMachine<C, R>> {
     for (int i = 0; i < count; i++) {
       CompletableFuture<?> future = propose(incarnation, i);
       rejected |= future.isCompletedExceptionally()
-          && future.handle((any, failure) -> failure).join() instanceof OverloadedException;
+          && future.handle((_, failure) -> failure).join() instanceof OverloadedException;
     }
     return rejected;
   }
@@ -305,7 +305,7 @@ public final class Clients<C, R, S extends StateMachine<C, R>> {
   public void readMany(Incarnation<C, R, S> incarnation, int reads, long seed) {
     Freshness[] all = Freshness.values();
     for (int i = 0; i < reads; i++) {
-      CompletableFuture<?> unused = read(incarnation, all[i % all.length], seed + i);
+      var _ = read(incarnation, all[i % all.length], seed + i);
     }
   }
 
@@ -334,7 +334,7 @@ public final class Clients<C, R, S extends StateMachine<C, R>> {
                 Duration.ofMillis(run.settings().requestMillis()))
         : incarnation.node().read(reading::answer, consistency);
     requests.track(freshness + " read", incarnation, future);
-    CompletableFuture<?> unused = future.whenComplete((answer, failure) -> {
+    CompletableFuture<?> _ = future.whenComplete((answer, failure) -> {
       if (incarnation.workers().areAlive()) {
         tally.outcome(failure == null ? "read" : "read: " + failure.getClass().getSimpleName());
         reading.ended(failure == null, answer);

@@ -42,7 +42,7 @@ public final class FeedReader<C, R, S extends StateMachine<C, R>> {
       run.time().at(at, () -> {
         if (incarnation.serves()) {
           int back = random.nextBoolean() ? 0 : random.nextInt(MAX_BACK);
-          CompletableFuture<?> unused = read(incarnation, Math.max(1, next - back));
+          var _ = read(incarnation, Math.max(1, next - back));
           follow(incarnation);
         }
       });
@@ -55,7 +55,7 @@ public final class FeedReader<C, R, S extends StateMachine<C, R>> {
     CompletableFuture<io.quorate.Changes<NumberedCommand<C>>> future =
         incarnation.node().changes(from);
     requests.track("changes from " + from, incarnation, future);
-    CompletableFuture<?> unused = future.whenComplete((answer, failure) -> {
+    CompletableFuture<?> _ = future.whenComplete((answer, failure) -> {
       if (incarnation.workers().areAlive()) {
         run.tally()
             .outcome(failure == null ? "feed" : "feed: " + failure.getClass().getSimpleName());

@@ -74,7 +74,7 @@ public final class KeyedClients<C, R, S extends StateMachine<C, R>> {
     CompletableFuture<Applied<R>> future =
         incarnation.node().proposeOnce(Long.toString(key), command);
     requests.track("key " + key, incarnation, future);
-    CompletableFuture<?> unused = future.whenComplete((applied, failure) -> {
+    CompletableFuture<?> _ = future.whenComplete((applied, failure) -> {
       if (incarnation.workers().areAlive()) {
         run.violations().check(() -> ended(command, applied, failure));
       }
@@ -87,18 +87,18 @@ public final class KeyedClients<C, R, S extends StateMachine<C, R>> {
     senders.onKeyed(client, command);
     CompletableFuture<Applied<R>> future = client.proposeOnce(Long.toString(key), command);
     requests.track("remote key " + key, future);
-    CompletableFuture<?> unused = future.whenComplete(
+    CompletableFuture<?> _ = future.whenComplete(
         (applied, failure) -> run.violations().check(() -> ended(command, applied, failure)));
   }
 
   private NumberedCommand<C> attempt(long key, KeyedVariant variant) {
     Clients<C, R, S>.Proposed attempt = proposals.apply(number ->
-        drawn.computeIfAbsent(key, any -> workload.command(new SplittableRandom(key), number)));
+        drawn.computeIfAbsent(key, _ -> workload.command(new SplittableRandom(key), number)));
     open.put(attempt.number, attempt);
     int release = variant == KeyedVariant.FAILING ? Action.NO_RELEASE : 0;
     NumberedCommand<C> command = commands.computeIfAbsent(
         new Name(key, variant),
-        any -> new NumberedCommand<>(attempt.number, release, attempt.command));
+        _ -> new NumberedCommand<>(attempt.number, release, attempt.command));
     run.oracle().keys().attempted(key, command.number(), attempt.number);
     return command;
   }

@@ -24,7 +24,7 @@ public final class OpenRequests {
 
   /** Tracks a request, which must end unless its server dies. */
   public void track(String what, Incarnation<?, ?, ?> incarnation, CompletableFuture<?> future) {
-    CompletableFuture<?> unused = future.whenComplete((answer, failure) -> {
+    CompletableFuture<?> _ = future.whenComplete((answer, failure) -> {
       run.trace().answered(run.time().now(), answer, failure);
       if (failure != null
           && !(failure instanceof RaftException)
@@ -41,7 +41,7 @@ public final class OpenRequests {
 
   /** Tracks a request of a remote client, which must end whatever happens to the servers. */
   void track(String what, CompletableFuture<?> future) {
-    CompletableFuture<?> unused = future.whenComplete(
+    CompletableFuture<?> _ = future.whenComplete(
         (answer, failure) -> run.trace().answered(run.time().now(), answer, failure));
     if (!future.isDone()) {
       open.add(new Open(what, () -> true, future));

@@ -57,11 +57,11 @@ public final class SenderOrderTracker<C> {
 
   private Sender senderOf(Incarnation<C, ?, ?> incarnation) {
     return senders.computeIfAbsent(
-        incarnation.node(), any -> new Sender(incarnation.node().id().value(), false));
+        incarnation.node(), _ -> new Sender(incarnation.node().id().value(), false));
   }
 
   private Sender senderOf(RemoteClient<C, ?> client) {
-    return senders.computeIfAbsent(client, any -> new Sender("a remote client", true));
+    return senders.computeIfAbsent(client, _ -> new Sender("a remote client", true));
   }
 
   private boolean isOrdered(C command) {

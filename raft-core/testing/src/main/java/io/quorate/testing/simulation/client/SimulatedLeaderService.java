@@ -13,7 +13,6 @@ import io.quorate.testing.simulation.plan.RunFeature;
 import io.quorate.testing.simulation.run.Run;
 import io.quorate.testing.simulation.run.RunningServices;
 import io.quorate.testing.simulation.time.VirtualTime;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,7 +75,7 @@ public final class SimulatedLeaderService<C, R, S extends StateMachine<C, R>> {
 
   private void propose(Leadership<NumberedCommand<C>, R> leadership) {
     try {
-      CompletableFuture<?> unused = clients.propose(incarnation, leadership, leadership.fence());
+      var _ = clients.propose(incarnation, leadership, leadership.fence());
     } catch (RuntimeException | AssertionError e) {
       // An exception of the workload must end the run. The node would only start the service again.
       VirtualTime time = clients.run().time();

@@ -37,7 +37,7 @@ public final class Watches<C, R, S extends StateMachine<C, R>> {
   /** Waits for a command so many entries after the last acknowledged one, or for nothing if 0. */
   public void watch(Incarnation<C, R, S> incarnation, int entries, Duration timeout, long seed) {
     long index = indexAfter(entries);
-    CompletableFuture<?> unused =
+    CompletableFuture<?> _ =
         watch(incarnation, () -> incarnation.machine().applied() >= index, timeout, seed);
   }
 
@@ -60,7 +60,7 @@ public final class Watches<C, R, S extends StateMachine<C, R>> {
             },
             timeout);
     requests.track("watch", incarnation, future);
-    CompletableFuture<?> unused = future.whenComplete((found, failure) -> {
+    CompletableFuture<?> _ = future.whenComplete((found, failure) -> {
       if (incarnation.workers().areAlive()) {
         boolean isAnswered = count("watch", found, failure);
         reading.ended(isAnswered, isAnswered ? found.orElseThrow().answer() : null);
@@ -75,7 +75,7 @@ public final class Watches<C, R, S extends StateMachine<C, R>> {
     long floor = run.oracle().reads().floor();
     long index = indexAfter(entries);
     CompletableFuture<Optional<Long>> future = client.watch(index, timeout);
-    CompletableFuture<?> unused = future.whenComplete((found, failure) -> {
+    CompletableFuture<?> _ = future.whenComplete((found, failure) -> {
       if (count("remote watch", found, failure) && !run.oracle().failures().isUndone(floor)) {
         run.violations()
             .check(

@@ -105,7 +105,7 @@ final class FaultyLog {
     ProcessFiles copy = new ProcessFiles(disk, files.copy());
     try (SegmentLog log = SegmentLog.open(copy, SEGMENT_BYTES, new SplittableRandom(1))) {
       isLastUnconfirmed = expected.settle(LogContents.read(log, expected.groups()));
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The next process gets the same exception.
     }
   }

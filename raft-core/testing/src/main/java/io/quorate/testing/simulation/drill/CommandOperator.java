@@ -67,7 +67,7 @@ final class CommandOperator<C, R, S extends StateMachine<C, R>> {
           ? CommandDecision.APPLIED
           : CommandDecision.FAILED;
       world.say("*** the operator decides entry " + index + ": " + decision);
-      CompletableFuture<?> unused = leader.node().decideCommand(index, decision);
+      var _ = leader.node().decideCommand(index, decision);
     }
   }
 
@@ -75,7 +75,7 @@ final class CommandOperator<C, R, S extends StateMachine<C, R>> {
   private void decideLate(Incarnation<C, R, S> asked) {
     long index = asked.node().status().lastApplied();
     if (index > 0) {
-      CompletableFuture<?> unused = asked
+      CompletableFuture<?> _ = asked
           .node()
           .decideCommand(index, CommandDecision.FAILED)
           .thenRun(() -> group.check(() -> {

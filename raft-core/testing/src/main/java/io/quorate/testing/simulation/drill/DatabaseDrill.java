@@ -48,7 +48,7 @@ final class DatabaseDrill<C, R, S extends StateMachine<C, R>> {
     for (int i = 0; i < COMMANDS; i++) {
       CompletableFuture<?> command = world.clients().propose(others.get(0), i);
       world.runUntil(command::isDone, MILLISECONDS.toNanos(2 * world.settings().requestMillis()));
-      if (command.handle((any, thrown) -> thrown).getNow(null) instanceof CommandFailedException e
+      if (command.handle((_, thrown) -> thrown).getNow(null) instanceof CommandFailedException e
           && Database.isReason(String.valueOf(e.getMessage()))) {
         throw new InvariantViolation(
             Property.COMMIT_AFTER_HEALING,

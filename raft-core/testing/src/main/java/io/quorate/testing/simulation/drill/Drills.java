@@ -113,7 +113,7 @@ final class Drills<C, R, S extends StateMachine<C, R>> {
     CompletableFuture<?> all = CompletableFuture.allOf(burst.toArray(CompletableFuture[]::new));
     world.runUntil(all::isDone, TIMEOUTS_TO_COMMIT * timeout);
     for (CompletableFuture<Applied<R>> one : burst) {
-      Throwable failure = one.isDone() ? one.handle((any, thrown) -> thrown).join() : null;
+      Throwable failure = one.isDone() ? one.handle((_, thrown) -> thrown).join() : null;
       boolean isExpected = failure == null
           || failure instanceof OverloadedException
           || Clients.refusalOf(one) instanceof CannotApplyException;

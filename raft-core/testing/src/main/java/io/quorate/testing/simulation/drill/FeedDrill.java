@@ -36,7 +36,7 @@ final class FeedDrill<C, R, S extends StateMachine<C, R>> {
     while (next <= last) {
       var answer = world.clients().feed().read(member, next);
       world.runUntil(answer::isDone, TIMEOUTS_TO_ANSWER * world.settings().electionNanos());
-      Throwable failure = answer.handle((any, thrown) -> thrown).getNow(null);
+      Throwable failure = answer.handle((_, thrown) -> thrown).getNow(null);
       if (failure instanceof CompactedException compacted) {
         next = compacted.firstIndex();
       } else if (answer.isDone() && failure == null && answer.join().next() > next) {

@@ -70,7 +70,7 @@ final class ForceDrill<C, R, S extends StateMachine<C, R>> {
         survivors,
         "beside a working leader");
     for (int i = 0; i < COMMANDS; i++) {
-      CompletableFuture<?> unused = world.clients().propose(cluster.leader(), i);
+      var _ = world.clients().propose(cluster.leader(), i);
     }
     if (world.settings().has(RunFeature.REVERSALS) && survivors.size() > 1) {
       // The leader survives with entries that the fork will replace by those of its successor.

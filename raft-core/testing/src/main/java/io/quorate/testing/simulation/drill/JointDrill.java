@@ -83,7 +83,7 @@ final class JointDrill<C, R, S extends StateMachine<C, R>> {
   }
 
   private void requireRefused(MembershipChange change) {
-    CompletableFuture<?> result = cluster.leader().node().changeUnchecked(none -> change);
+    CompletableFuture<?> result = cluster.leader().node().changeUnchecked(_ -> change);
     world.runUntil(result::isDone, TIMEOUTS_TO_CHANGE * timeout);
     if (!result.isCompletedExceptionally()) {
       throw new InvariantViolation(Property.ONE_CHANGE, change + " was not refused");
@@ -93,7 +93,7 @@ final class JointDrill<C, R, S extends StateMachine<C, R>> {
   private void callAndMend(List<Incarnation<C, R, S>> members, long timeouts) {
     for (long i = 0; i < timeouts; i++) {
       for (Incarnation<C, R, S> member : members) {
-        CompletableFuture<?> unused = world.clients().propose(member, i);
+        var _ = world.clients().propose(member, i);
       }
       world.runFor(timeout);
     }
@@ -113,7 +113,7 @@ final class JointDrill<C, R, S extends StateMachine<C, R>> {
           return;
         }
       } else if (result == null || result.isDone()) {
-        result = leader.node().change(none -> change);
+        result = leader.node().change(_ -> change);
         world.clients().requests().track("change", leader, result);
       }
       world.runFor(timeout);

@@ -85,7 +85,7 @@ final class KeyDrill<C, R, S extends StateMachine<C, R>> {
     if (!attempt.isDone()) {
       throw violation(member, "the request does not end");
     }
-    Throwable failure = attempt.handle((any, thrown) -> thrown).getNow(null);
+    Throwable failure = attempt.handle((_, thrown) -> thrown).getNow(null);
     boolean isDecided = failure == null
         || failure instanceof CommandFailedException
         || failure instanceof OverloadedException

@@ -107,7 +107,7 @@ final class LeaderDrills<C, R, S extends StateMachine<C, R>> {
 
   private void proposeIf(boolean busy, Incarnation<C, R, S> leader) {
     if (busy) {
-      CompletableFuture<?> unused = clients.propose(leader, world.now());
+      var _ = clients.propose(leader, world.now());
     }
   }
 
@@ -146,7 +146,7 @@ final class LeaderDrills<C, R, S extends StateMachine<C, R>> {
     long bound = stallBound();
     long end = world.now() + 3 * bound;
     leader.workers().hang("apply", end);
-    CompletableFuture<?> unused = clients.propose(leader, 1);
+    var _ = clients.propose(leader, 1);
     if (!world.runUntil(() -> isReplaced(leader), bound)) {
       throw new InvariantViolation(
           Property.STABLE_LEADER,
@@ -189,7 +189,7 @@ final class LeaderDrills<C, R, S extends StateMachine<C, R>> {
         incarnation.workers().hang("apply", end);
       }
     });
-    CompletableFuture<?> unused = clients.propose(cluster.leader(), 1);
+    var _ = clients.propose(cluster.leader(), 1);
     world.runFor(end - world.now() - 1);
     cluster.requireSameLeader(before, "although no other state machine made progress");
     long stalled = cluster.leader().node().status().stalledIndex();

@@ -69,7 +69,7 @@ final class RestoreDrill<C, R, S extends StateMachine<C, R>> implements AutoClos
     cluster.awaitCommit();
     long acknowledged = run.oracle().reads().floor();
     CompletableFuture<Backup> backup = member.node().backup(file);
-    CompletableFuture<?> unused = world.clients().propose(member, 1);
+    var _ = world.clients().propose(member, 1);
     world.runUntil(backup::isDone, TIMEOUTS_TO_BACK_UP * world.settings().electionNanos());
     if (!backup.isDone() || backup.isCompletedExceptionally()) {
       throw new InvariantViolation(

@@ -87,7 +87,7 @@ record JoinDrill(long seed, Interruption interruption) implements Runnable {
     cluster.runFor(CONFIG.electionTimeout().toNanos());
     RaftNode<Long, Long> leader = cluster.hosts().get(0).nodes().get(0);
     CompletableFuture<?>[] commands = IntStream.range(0, ENTRIES)
-        .mapToObj(any -> leader.propose(0L, MAX_WAIT))
+        .mapToObj(_ -> leader.propose(0L, MAX_WAIT))
         .toArray(CompletableFuture<?>[]::new);
     cluster.requireAnswer(CompletableFuture.allOf(commands), MAX_WAIT, "a burst of commands");
     cluster.require(

@@ -121,7 +121,7 @@ record OverloadDrill(
     Host hung = cluster.hosts().get(0);
     hung.workers().hang("apply", Long.MAX_VALUE);
     hung.nodes().forEach(node -> {
-      CompletableFuture<?> unused = node.propose(0L);
+      var _ = node.propose(0L);
     });
     Duration bound =
         maxApplyStall.plus(RaftConfig.DEFAULT.electionTimeout().multipliedBy(TIMEOUTS_TO_REPLACE));

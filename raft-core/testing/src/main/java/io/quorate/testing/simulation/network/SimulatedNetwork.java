@@ -238,7 +238,7 @@ public final class SimulatedNetwork {
   }
 
   private Lane lane(Link link) {
-    return lanes.computeIfAbsent(link, any -> new Lane(seed ^ mix(link)));
+    return lanes.computeIfAbsent(link, _ -> new Lane(seed ^ mix(link)));
   }
 
   /**
@@ -321,12 +321,10 @@ public final class SimulatedNetwork {
 
   private void count(SnapshotChunk chunk) {
     chunksSent.merge(chunk.group(), 1L, Long::sum);
-    lastChunkTimes
-        .computeIfAbsent(chunk.group(), any -> new TreeMap<>())
-        .put(chunk.to(), time.now());
+    lastChunkTimes.computeIfAbsent(chunk.group(), _ -> new TreeMap<>()).put(chunk.to(), time.now());
     if (!chunk.shared()) {
       lastSnapshots
-          .computeIfAbsent(chunk.group(), any -> new TreeMap<>())
+          .computeIfAbsent(chunk.group(), _ -> new TreeMap<>())
           .put(chunk.to(), chunk.install().snapshot().lastIncluded().index());
     }
   }

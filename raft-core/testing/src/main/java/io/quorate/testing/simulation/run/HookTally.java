@@ -48,7 +48,7 @@ public final class HookTally {
   }
 
   private long[] countsAt(int version) {
-    return countsByVersion.computeIfAbsent(version, any -> new long[USES]);
+    return countsByVersion.computeIfAbsent(version, _ -> new long[USES]);
   }
 
   public void supports(int version) {

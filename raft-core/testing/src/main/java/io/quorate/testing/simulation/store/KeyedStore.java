@@ -67,7 +67,7 @@ public sealed class KeyedStore implements StateMachine<StoreCommand, Object> per
   }
 
   private void append(int key, long element) {
-    List<Long> list = lists.computeIfAbsent(key, any -> new ArrayList<>());
+    List<Long> list = lists.computeIfAbsent(key, _ -> new ArrayList<>());
     list.add(element);
     contentHash += mix(key + LISTS * list.size(), element);
   }

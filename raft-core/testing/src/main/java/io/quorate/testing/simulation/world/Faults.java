@@ -224,7 +224,7 @@ final class Faults<C, R, S extends StateMachine<C, R>> {
     }
     List<StoredSnapshot> published = server.disk().publishedSnapshots(GroupId.FIRST);
     return !published.isEmpty()
-        && damageDisk(rot.server(), any -> {
+        && damageDisk(rot.server(), _ -> {
           try {
             server.disk().rotSnapshot(GroupId.FIRST, published.get(0), rot.where());
           } catch (IOException e) {

@@ -126,7 +126,7 @@ public final class Group<C, R, S extends StateMachine<C, R>> {
   public RemoteClient<C, R> remoteClient(int number, SimulatedNetwork network) {
     return remoteClients.computeIfAbsent(
         number,
-        any -> new RemoteClient<>(
+        _ -> new RemoteClient<>(
             run, network, requests, NumberedCommand.codec(workload.codec()), results, number));
   }
 

@@ -46,7 +46,7 @@ public final class GroupRemovals<C, R, S extends StateMachine<C, R>> {
       if (process.workers().areAlive() && hasData(server, group.id())) {
         throw violation(server, "keeps data after the deletion");
       }
-    } catch (IllegalStateException e) {
+    } catch (IllegalStateException _) {
       // A real caller waits for the last writes of the node. Simulated workers cannot wait.
       deleteAfter(run.settings().electionNanos() / 20, group, server);
     } catch (IOException e) {

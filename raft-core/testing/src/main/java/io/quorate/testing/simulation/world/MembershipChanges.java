@@ -67,10 +67,10 @@ public final class MembershipChanges<C, R, S extends StateMachine<C, R>> {
     insists = !insists;
     boolean keepsVoter = next.voters().stream().anyMatch(status.configuration()::isVoter);
     CompletableFuture<ClusterConfiguration> future = insists && (keepsVoter || next.isEmpty())
-        ? asked.node().changeUnchecked(none -> safe)
-        : asked.node().change(none -> safe);
+        ? asked.node().changeUnchecked(_ -> safe)
+        : asked.node().change(_ -> safe);
     underWay.add(new Requested(change, future, asked));
-    CompletableFuture<?> unused =
+    CompletableFuture<?> _ =
         future.thenAccept(now -> violations.check(() -> requireDone(change, now)));
     requests.track("change", asked, future);
     return true;

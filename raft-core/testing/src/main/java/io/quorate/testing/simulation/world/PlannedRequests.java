@@ -50,7 +50,7 @@ public final class PlannedRequests<C, R, S extends StateMachine<C, R>> {
     return switch (operation) {
       case Action.Propose propose ->
         servers.ifApplies(propose.to(), incarnation -> {
-          CompletableFuture<?> unused = clients.propose(incarnation, propose.command());
+          var _ = clients.propose(incarnation, propose.command());
         });
       case Action.ProposeRemotely propose -> {
         clients.propose(remoteClient(propose.client()), propose.command());
@@ -58,15 +58,14 @@ public final class PlannedRequests<C, R, S extends StateMachine<C, R>> {
       }
       case Action.ProposeNew propose ->
         servers.ifApplies(propose.to(), incarnation -> {
-          CompletableFuture<?> unused =
-              clients.propose(incarnation, propose.command(), propose.release());
+          var _ = clients.propose(incarnation, propose.command(), propose.release());
         });
       case Action.ReadMany read ->
         servers.ifApplies(
             read.to(), incarnation -> clients.readMany(incarnation, read.reads(), read.query()));
       case Action.Read read ->
         servers.ifApplies(read.to(), incarnation -> {
-          CompletableFuture<?> unused = clients.read(incarnation, read.freshness(), read.query());
+          var _ = clients.read(incarnation, read.freshness(), read.query());
         });
       case Action.Overload overload -> {
         // The server was only overloaded if it has rejected commands.
@@ -78,17 +77,16 @@ public final class PlannedRequests<C, R, S extends StateMachine<C, R>> {
       }
       case Action.ProposeToGroup propose ->
         inGroup(propose.group(), propose.to(), (other, incarnation) -> {
-          CompletableFuture<?> unused = other.propose(incarnation, propose.command());
+          var _ = other.propose(incarnation, propose.command());
         });
       case Action.ReadFromGroup read ->
         inGroup(read.group(), read.to(), (other, incarnation) -> {
-          CompletableFuture<?> unused = other.read(incarnation, read.freshness(), read.query());
+          var _ = other.read(incarnation, read.freshness(), read.query());
         });
       case Action.ProposeOnce once ->
         hasKeys
             && inGroup(once.group(), once.to(), (other, incarnation) -> {
-              CompletableFuture<?> unused =
-                  other.keyed().propose(incarnation, once.key(), once.variant());
+              var _ = other.keyed().propose(incarnation, once.key(), once.variant());
             });
       case Action.ProposeOnceRemotely once -> {
         if (hasKeys) {
@@ -103,8 +101,7 @@ public final class PlannedRequests<C, R, S extends StateMachine<C, R>> {
         });
       case Action.WatchRemotely watch -> {
         Duration timeout = Duration.of(watch.micros(), ChronoUnit.MICROS);
-        CompletableFuture<?> unused =
-            clients.watches().watch(remoteClient(watch.client()), watch.entries(), timeout);
+        var _ = clients.watches().watch(remoteClient(watch.client()), watch.entries(), timeout);
         yield true;
       }
       case Action.Join join -> join(join.server());

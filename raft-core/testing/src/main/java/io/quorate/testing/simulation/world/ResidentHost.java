@@ -233,7 +233,7 @@ public final class ResidentHost<C, R, S extends StateMachine<C, R>> {
     Clients<C, R, S>.Proposed proposed = world.clients().new Proposed(number -> command);
     CompletableFuture<Applied<R>> future =
         proposer.apply(new NumberedCommand<>(proposed.number, 0, command));
-    CompletableFuture<?> unused = future.whenComplete((applied, failure) -> {
+    CompletableFuture<?> _ = future.whenComplete((applied, failure) -> {
       if (isAlive.getAsBoolean()) {
         proposed.ended(applied, failure);
       }

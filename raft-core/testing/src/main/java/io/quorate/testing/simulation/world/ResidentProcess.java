@@ -63,7 +63,7 @@ public final class ResidentProcess<C, R> {
   public CompletableFuture<Optional<Bytes>> watch(Bytes question, Duration timeout) {
     CompletableFuture<Optional<Bytes>> watch = access.watch(question, timeout);
     CompletableFuture<Optional<Bytes>> answer = inProcess(watch);
-    CompletableFuture<?> unused = answer.whenComplete((any, failure) -> watch.cancel(false));
+    CompletableFuture<?> _ = answer.whenComplete((_, failure) -> watch.cancel(false));
     return answer;
   }
 
@@ -84,7 +84,7 @@ public final class ResidentProcess<C, R> {
 
   private <T> CompletableFuture<T> inProcess(CompletableFuture<T> request) {
     CompletableFuture<T> answer = new CompletableFuture<>();
-    CompletableFuture<?> unused = request.whenComplete((value, failure) -> execute(() -> {
+    CompletableFuture<?> _ = request.whenComplete((value, failure) -> execute(() -> {
       if (failure == null) {
         answer.complete(value);
       } else {

@@ -178,7 +178,7 @@ public final class Server<C, R, S extends StateMachine<C, R>> implements StateMa
 
   /** Returns the files of a group's database, which are empty at first. */
   ObservedDatabase.Files database(GroupId group) {
-    return databases.computeIfAbsent(group, any -> new ObservedDatabase.Files());
+    return databases.computeIfAbsent(group, _ -> new ObservedDatabase.Files());
   }
 
   void keepMachine(GroupId group, ObservedMachine<C, R, S> machine) {

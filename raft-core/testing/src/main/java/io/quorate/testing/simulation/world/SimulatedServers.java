@@ -309,9 +309,9 @@ public final class SimulatedServers<C, R, S extends StateMachine<C, R>> {
           removals.resume(group, server);
         }
       }
-    } catch (SimulatedCrash e) {
+    } catch (SimulatedCrash _) {
       crashed(server);
-    } catch (PlannedReadFailure e) {
+    } catch (PlannedReadFailure _) {
       tally.outcome("start repeated");
       disk.crash(1);
       crashed(server);

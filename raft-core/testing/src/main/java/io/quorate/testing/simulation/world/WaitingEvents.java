@@ -34,7 +34,7 @@ final class WaitingEvents {
 
   /** Adds an event that waits for this moment. */
   void add(Event event, Moment moment) {
-    waiting.computeIfAbsent(moment, any -> new ArrayList<>()).add(event);
+    waiting.computeIfAbsent(moment, _ -> new ArrayList<>()).add(event);
   }
 
   /** Removes all events. */

@@ -140,7 +140,7 @@ class SimulatedDiskProperties {
     try {
       run.storage.write(batch);
       return true;
-    } catch (IOException e) {
+    } catch (IOException _) {
       assertThatThrownBy(() -> run.storage.write(batch)).isInstanceOf(IOException.class);
       return false;
     } finally {
@@ -163,7 +163,7 @@ class SimulatedDiskProperties {
     for (int writes = run.random.nextInt(4); writes > 0; writes--) {
       try {
         run.storage.write(run.batches.next(run.expected()));
-      } catch (IOException e) {
+      } catch (IOException _) {
         // The log could not read an entry that it wanted to write again.
       }
       run.readAll();
@@ -173,7 +173,7 @@ class SimulatedDiskProperties {
     try {
       run.crashAndOpen();
       assertThat(LogContents.read(run.storage, RandomBatches.GROUPS)).isEqualTo(run.expected());
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The log refuses to open. It would throw an IllegalStateException for other data.
       assertThatThrownBy(run.disk::openLog).isInstanceOf(IOException.class);
     }

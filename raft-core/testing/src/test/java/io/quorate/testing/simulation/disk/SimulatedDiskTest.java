@@ -153,7 +153,7 @@ class SimulatedDiskTest {
       other.rot(percent / 100.0);
       try {
         assertThat(other.openLog().entries(G, 1, 100, PLENTY)).hasSize(100);
-      } catch (IOException e) {
+      } catch (IOException _) {
         refused++;
       }
     }
@@ -211,7 +211,7 @@ class SimulatedDiskTest {
       other.crash(1);
       try {
         assertThat(other.openLog().entries(G, 1, 101, PLENTY)).hasSize(101);
-      } catch (IOException e) {
+      } catch (IOException _) {
         refused++;
       }
     }

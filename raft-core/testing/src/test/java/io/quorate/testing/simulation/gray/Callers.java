@@ -77,7 +77,7 @@ final class Callers {
       AtomicBoolean isSent = new AtomicBoolean(true);
       CompletableFuture<?> outcome = call(server, group, proposal, isSent);
       int before = moves;
-      CompletableFuture<?> unused = outcome.whenComplete(
+      CompletableFuture<?> _ = outcome.whenComplete(
           (result, failure) -> moves += failure != null && moves == before ? 1 : 0);
       requests.add(
           new Request(cluster.time().now(), server.id(), group, proposal == null, isSent, outcome));

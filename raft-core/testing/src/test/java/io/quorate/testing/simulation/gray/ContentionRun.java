@@ -90,7 +90,7 @@ final class ContentionRun implements SimulatedNetwork.Observer {
     ContentionPlan.Transfer transfer = plan.transfer();
     if (transfer != null) {
       cluster.time().at(now() + millis(transfer.afterMillis()), () -> {
-        CompletableFuture<?> unused = node(0)
+        CompletableFuture<?> _ = node(0)
             .transferLeadership(transfer.target())
             .whenComplete((leader, failure) -> {
               hasTransferred = failure == null;
@@ -129,7 +129,7 @@ final class ContentionRun implements SimulatedNetwork.Observer {
 
     boolean isWatch = random.nextInt(4) == 0;
     if (!plan.entrance().isRemote()) {
-      CompletableFuture<?> unused = isWatch
+      CompletableFuture<?> _ = isWatch
           ? node(0).readWhen(Optional::empty, TIMEOUT)
           : node(0).changes(Integer.MAX_VALUE, TIMEOUT);
     } else if (isWatch) {
@@ -164,7 +164,7 @@ final class ContentionRun implements SimulatedNetwork.Observer {
       long cost = random.nextLong(BUSY_CALL_NANOS * 9 / 10, BUSY_CALL_NANOS);
       CompletableFuture<?> outcome = node(group).propose(costing(cost));
       track(Role.BUSY, outcome);
-      CompletableFuture<?> unused =
+      CompletableFuture<?> _ =
           outcome.thenRun(() -> cluster.time().at(now() + cost, () -> keepBusy(group)));
     }
   }
@@ -205,7 +205,7 @@ final class ContentionRun implements SimulatedNetwork.Observer {
   private void track(Role role, CompletableFuture<?> outcome) {
     long at = now();
     begun++;
-    CompletableFuture<?> unused = outcome.whenComplete((result, failure) -> {
+    CompletableFuture<?> _ = outcome.whenComplete((result, failure) -> {
       Command command = new Command(role, at, now() - at, failure);
       commands.add(command);
       timeline.add(command);

@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -81,7 +80,7 @@ class DistantGroupsTest {
 
   private void propose(int server, int group, int bytes) {
     GrayServer caller = cluster.server(cluster.voters().get(server));
-    CompletableFuture<?> unused = caller.node(group).propose(GrayServer.command(bytes, 0));
+    var _ = caller.node(group).propose(GrayServer.command(bytes, 0));
   }
 
   private void mendLinks() {

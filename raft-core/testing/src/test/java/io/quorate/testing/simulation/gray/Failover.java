@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** The loss of a server that leads all groups, in virtual time and with the default timeouts. */
@@ -56,7 +55,7 @@ record Failover(int servers, int groups, Duration roundTrip, Duration sync, Loss
     GrayServer lost = cluster.server(cluster.voters().get(0));
     cluster.runFor(random.nextLong(5_000, 6_000) * MILLISECOND);
     for (int i = 0; i < 30; i++) {
-      CompletableFuture<?> unused = lost.node(0).propose(GrayServer.command(8, 0));
+      var _ = lost.node(0).propose(GrayServer.command(8, 0));
       cluster.runFor(random.nextLong(2 * MILLISECOND));
     }
     List<RaftStatus> before = lost.report().groups();

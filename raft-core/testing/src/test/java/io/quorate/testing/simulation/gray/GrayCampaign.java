@@ -35,7 +35,7 @@ final class GrayCampaign {
     timeline.add(0, plan.toString());
     try {
       plan.judge(timeline).forEach((oracle, verdict) -> {
-        verdicts.computeIfAbsent(oracle, any -> new ArrayList<>()).add(verdict);
+        verdicts.computeIfAbsent(oracle, _ -> new ArrayList<>()).add(verdict);
         if (verdict.result() == Result.FAILED) {
           fail(plan, oracle.name(), verdict.text());
         }
@@ -52,7 +52,7 @@ final class GrayCampaign {
 
   private void fail(Trial plan, String oracle, String violation) {
     failures
-        .computeIfAbsent(plan.name() + ", " + oracle, any -> new ArrayList<>())
+        .computeIfAbsent(plan.name() + ", " + oracle, _ -> new ArrayList<>())
         .add(plan.seed());
     out.accept("FAILED " + oracle + " of seed " + plan.seed() + ": " + violation + "; " + plan);
     out.accept("  mvn -q -pl raft-core/testing -am test -Dtest=GrayCampaignTest -Dgray='"

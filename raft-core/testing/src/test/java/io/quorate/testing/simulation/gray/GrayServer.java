@@ -80,7 +80,7 @@ final class GrayServer implements AutoCloseable {
   static final String NEVER = "never";
 
   private static final ClientAccess<Long> CLIENTS = new ClientAccess<>(
-      Codec.int64(), Map.of(), Map.of(), true, Map.of(NEVER, any -> Optional.empty()));
+      Codec.int64(), Map.of(), Map.of(), true, Map.of(NEVER, _ -> Optional.empty()));
   private static final KeySettings<Long> KEYS =
       KeySettings.of(Codec.int64(), Duration.ofHours(1), 100_000);
   private static final List<String> WORKERS =

@@ -36,7 +36,7 @@ final class HealthyServerOracles {
       Map<String, List<Request>> parts = new TreeMap<>();
       for (Request request : episode.requestsBetween(at, at + Episode.SOON)) {
         for (String part : List.of("", " on " + request.server(), " to group " + request.group())) {
-          parts.computeIfAbsent(part, any -> new ArrayList<>()).add(request);
+          parts.computeIfAbsent(part, _ -> new ArrayList<>()).add(request);
         }
       }
       for (Map.Entry<String, List<Request>> part : parts.entrySet()) {

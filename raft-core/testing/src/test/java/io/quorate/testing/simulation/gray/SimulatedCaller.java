@@ -69,8 +69,7 @@ final class SimulatedCaller implements AutoCloseable {
     Duration pause = steps % (10 * STEPS) == 0 ? pace.pause().plus(pace.idle()) : pace.pause();
     List<CompletableFuture<Long>> awaited =
         pace.awaitsResults() ? outcomes.subList(first, outcomes.size()) : List.of();
-    CompletableFuture<?> unused = CompletableFuture.allOf(
-            awaited.toArray(CompletableFuture<?>[]::new))
+    CompletableFuture<?> _ = CompletableFuture.allOf(awaited.toArray(CompletableFuture<?>[]::new))
         .whenComplete((result, failure) -> time.at(time.now() + pause.toNanos(), this::proceed));
   }
 
@@ -93,7 +92,7 @@ final class SimulatedCaller implements AutoCloseable {
     int number = outcomes.size();
     long at = time.now();
     outcomes.add(outcome);
-    CompletableFuture<?> unused = outcome.whenComplete((index, failure) -> ended.put(
+    CompletableFuture<?> _ = outcome.whenComplete((index, failure) -> ended.put(
         number,
         new Call(at, time.now(), hasKey, failure == null ? index : 0, requests.get(), failure)));
   }

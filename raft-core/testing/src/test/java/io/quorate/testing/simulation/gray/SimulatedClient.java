@@ -132,7 +132,7 @@ final class SimulatedClient {
       if (!cluster.server(server).isAlive()) {
         disconnect(Math.max(disconnectedUntil, time.now()));
       } else if (unanswered.containsKey(id)) {
-        CompletableFuture<?> unused = network
+        CompletableFuture<?> _ = network
             .askAsOperator(server, request)
             .thenAccept(answer -> carry(() -> deliver.accept(answer)));
       }

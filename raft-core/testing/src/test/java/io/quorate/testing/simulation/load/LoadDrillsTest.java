@@ -78,7 +78,7 @@ class LoadDrillsTest {
       int group = random.nextInt(groups);
       // Half of the groups have callers only on the server that leads them at first.
       int host = group % 2 == 0 ? group % 3 : random.nextInt(3);
-      var unused = cluster.hosts().get(host).nodes().get(group).propose(0L);
+      var _ = cluster.hosts().get(host).nodes().get(group).propose(0L);
     });
 
     cluster.runFor(Duration.ofSeconds(100).toNanos());
@@ -98,7 +98,7 @@ class LoadDrillsTest {
     RaftNode<Long, Long> leader = hosts.get(0).nodes().get(0);
     assertThat(cluster.runUntil(hosts.get(0)::isReady, Duration.ofSeconds(1))).isTrue();
     for (int i = 0; i < 1_000; i++) {
-      var unused = hosts.get(1).nodes().get(0).propose(Duration.ofMillis(100).toNanos());
+      var _ = hosts.get(1).nodes().get(0).propose(Duration.ofMillis(100).toNanos());
     }
     long limit = cluster.now() + Duration.ofSeconds(5).toNanos();
     while (leader.status().leader() != null && cluster.now() < limit) {

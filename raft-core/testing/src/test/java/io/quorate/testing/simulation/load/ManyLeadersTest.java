@@ -40,7 +40,7 @@ class ManyLeadersTest {
   void preferredIsDown() {
     Host preferred = cluster.hosts().get(2);
     for (var node : preferred.nodes()) {
-      var unused = node.change(change -> change.priority(preferred.id(), 5));
+      var _ = node.change(change -> change.priority(preferred.id(), 5));
     }
     assertThat(spreadByPriority()).containsExactly(0L, 0L, 12L);
     cluster.kill(preferred);

@@ -129,7 +129,7 @@ final class PlanTest {
   void featuresMeet() {
     List<Settings> all = LongStream.rangeClosed(1, 1000)
         .mapToObj(seed ->
-            new SettingsGenerator(new SplittableRandom(seed).split()).draw(seed, 0, any -> true))
+            new SettingsGenerator(new SplittableRandom(seed).split()).draw(seed, 0, _ -> true))
         .toList();
 
     for (RunFeature one : RunFeature.values()) {

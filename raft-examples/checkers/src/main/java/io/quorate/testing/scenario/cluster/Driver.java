@@ -158,7 +158,7 @@ public final class Driver {
       if (node == null || !node.isUp()) {
         cluster.network().lose(message);
       } else {
-        List<Input> own = inputs.computeIfAbsent(node, any -> new ArrayList<>());
+        List<Input> own = inputs.computeIfAbsent(node, _ -> new ArrayList<>());
         if (message.message() instanceof AppendEntriesResponse answer) {
           announce(node, own);
           announce(cluster.node(answer.from()), own);

@@ -29,7 +29,7 @@ public final class ForkSafety implements ClusterObserver {
   }
 
   private Safety of(Fork fork) {
-    return forks.computeIfAbsent(fork, any -> new Safety(cluster));
+    return forks.computeIfAbsent(fork, _ -> new Safety(cluster));
   }
 
   /** Returns the checks for the log that a node follows now. */

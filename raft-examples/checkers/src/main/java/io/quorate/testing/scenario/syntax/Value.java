@@ -45,7 +45,7 @@ public final class Value<T> {
   public @Nullable T parse(String word) {
     try {
       return parser.apply(word);
-    } catch (IllegalArgumentException | ArithmeticException e) {
+    } catch (IllegalArgumentException | ArithmeticException _) {
       return null;
     }
   }
