@@ -98,7 +98,7 @@ final class RelayLearner {
 
   /** Notes that the log contains these entries, and asks for the next ones. */
   void onRelayed(CopiedEntries answer) {
-    EntryId last = answer.entries().get(answer.entries().size() - 1).id();
+    EntryId last = answer.entries().getLast().id();
     if (last.index() > verified()) {
       relayed = last;
       log = state.logId;

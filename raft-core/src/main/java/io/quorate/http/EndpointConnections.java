@@ -9,7 +9,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
@@ -38,7 +38,7 @@ public final class EndpointConnections implements AutoCloseable {
   private final Function<String, byte[]> answer;
 
   /** Open connections and the tasks that serve them, the oldest one first. Guarded by itself. */
-  private final Map<Socket, Runnable> open = new LinkedHashMap<>();
+  private final SequencedMap<Socket, Runnable> open = new LinkedHashMap<>();
 
   private final ThreadPoolExecutor threads;
 
@@ -96,7 +96,7 @@ public final class EndpointConnections implements AutoCloseable {
     Runnable task = () -> serve(connection);
     synchronized (open) {
       if (open.size() >= MAX_OPEN) {
-        Socket oldest = open.keySet().iterator().next();
+        Socket oldest = open.firstEntry().getKey();
         // Tasks of closed connections would fill the queue while the threads are slow.
         threads.remove(open.remove(oldest));
         oldest.close();

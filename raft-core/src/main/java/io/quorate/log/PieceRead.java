@@ -135,7 +135,7 @@ final class PieceRead implements Runnable {
     wanted.forEach((group, stretch) -> {
       List<LogEntry> entries = new ArrayList<>(read.getOrDefault(group, List.of()));
       if (!entries.isEmpty() && isValid.test(group, stretch)) {
-        if (entries.get(entries.size() - 1).index() == stretch.through()) {
+        if (entries.getLast().index() == stretch.through()) {
           entries.addAll(appended.getOrDefault(group, List.of()));
         }
         valid.put(group, entries);

@@ -221,7 +221,7 @@ final class EffectHandler<C, R> {
     List<LogEntry> entries = apply.entries();
     ArrayDeque<PendingProposal<C, R>> settled = parts.proposals.open().settledBy(apply);
     handOut(new ApplyWorker.Entries<>(apply, settled, settled.isEmpty() && canWait(apply)));
-    parts.reads.onHandedOut(entries.get(entries.size() - 1).index());
+    parts.reads.onHandedOut(entries.getLast().index());
   }
 
   private void handOut(ApplyWorker.Entries<C, R> entries) {

@@ -133,7 +133,7 @@ public final class LogOutline {
     List<EntryId> starts = log.termStarts();
     return starts.isEmpty()
         ? log.base().lastIncluded().term()
-        : starts.get(starts.size() - 1).term();
+        : starts.getLast().term();
   }
 
   /**

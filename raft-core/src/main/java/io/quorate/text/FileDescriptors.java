@@ -85,9 +85,8 @@ public final class FileDescriptors {
   }
 
   /** Returns the system's reason why this number of files cannot be open at once, or null. */
-  @SuppressWarnings("try") // The file only has to be open.
   private static @Nullable String whyNotOpened(int files) {
-    try (FileChannel held = FileChannel.open(HARMLESS)) {
+    try (var _ = FileChannel.open(HARMLESS)) {
       return files > 1 ? whyNotOpened(files - 1) : null;
     } catch (IOException e) {
       // A missing or forbidden file has an exception of its own, without a reason.

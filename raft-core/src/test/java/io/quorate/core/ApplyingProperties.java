@@ -98,7 +98,7 @@ class ApplyingProperties {
     }
 
     private EntryId last() {
-      return log.isEmpty() ? EntryId.NONE : log.get(log.size() - 1).id();
+      return log.isEmpty() ? EntryId.NONE : log.getLast().id();
     }
 
     private void flush() {

@@ -77,7 +77,7 @@ class CommitRuleTest {
     for (int i = 0; i < all.size(); i++) {
       List<Long> log = all.get(i);
       if (log.size() < maxSize) {
-        long from = log.isEmpty() ? 1 : log.get(log.size() - 1);
+        long from = log.isEmpty() ? 1 : log.getLast();
         for (long term = from; term <= maxTerm; term++) {
           List<Long> longer = new ArrayList<>(log);
           longer.add(term);

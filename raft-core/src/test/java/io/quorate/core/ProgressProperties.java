@@ -91,7 +91,7 @@ class ProgressProperties {
 
   private static List<Long> rising(List<Long> start, List<Integer> steps, int parity) {
     List<Long> terms = new ArrayList<>(start);
-    long floor = start.isEmpty() ? 1 : start.get(start.size() - 1) + 1;
+    long floor = start.isEmpty() ? 1 : start.getLast() + 1;
     long term = floor + (floor % 2 == parity ? 0 : 1);
     for (int step : steps) {
       term += step == 3 ? 2 : 0;

@@ -86,7 +86,7 @@ class QuiescenceTest {
       for (Effect effect : leader.flush()) {
         if (effect instanceof Effect.Apply apply) {
           List<LogEntry> entries = apply.entries();
-          leader.step(new Input.Applied(entries.get(entries.size() - 1).index()));
+          leader.step(new Input.Applied(entries.getLast().index()));
         } else if (effect instanceof Effect.Persist) {
           leader.completeWrites();
         } else if (effect instanceof Effect.Send send) {

@@ -89,7 +89,7 @@ class RaftLogProperties {
 
     void truncateFrom(long index) {
       while (lastIndex() >= index) {
-        entries.remove(entries.size() - 1);
+        entries.removeLast();
       }
     }
 
@@ -115,7 +115,7 @@ class RaftLogProperties {
       List<EntryId> starts = new ArrayList<>();
       List<LogEntry> configurations = new ArrayList<>();
       for (LogEntry entry : entries) {
-        if (starts.isEmpty() || starts.get(starts.size() - 1).term() != entry.term()) {
+        if (starts.isEmpty() || starts.getLast().term() != entry.term()) {
           starts.add(entry.id());
         }
         if (entry.kind() == EntryKind.CONFIGURATION) {

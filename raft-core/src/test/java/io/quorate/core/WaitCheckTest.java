@@ -92,7 +92,7 @@ class WaitCheckTest {
 
   private WaitMessage lastMessage() {
     List<Effect.SendCheck> checks = only(Effect.SendCheck.class, effects);
-    return WaitMessage.of(checks.get(checks.size() - 1).message());
+    return WaitMessage.of(checks.getLast().message());
   }
 
   private Signal questionAfter(int timeouts) {

@@ -34,7 +34,7 @@ final class BusyGroups {
   }
 
   private static long next(List<LogEntry> log) {
-    return log.get(log.size() - 1).index() + 1;
+    return log.getLast().index() + 1;
   }
 
   /** Returns the write of a group's next command, which the model contains from now on. */
@@ -73,7 +73,7 @@ final class BusyGroups {
   LogWrite compact(int group, int kept) {
     List<LogEntry> log = logs.get(group);
     List<LogEntry> removed = log.subList(0, log.size() - kept);
-    LogEntry base = removed.get(removed.size() - 1);
+    LogEntry base = removed.getLast();
     removed.clear();
     return LogWrite.base(
         new GroupId(group), new SnapshotMetadata(base.id(), ClusterConfiguration.EMPTY, 0));
@@ -110,8 +110,7 @@ final class BusyGroups {
   /** Returns the size of the first batch of the newest segment. */
   static long stateBytes(FaultyDisk disk) {
     List<SegmentName> all = segments(disk);
-    ByteBuffer file =
-        ByteBuffer.wrap(disk.file(all.get(all.size() - 1).toString()).bytes());
+    ByteBuffer file = ByteBuffer.wrap(disk.file(all.getLast().toString()).bytes());
     int offset = 0;
     while (file.getInt(offset + StoredRecord.TYPE_AT) != RecordType.END.code()) {
       offset += (int) StoredRecord.bytesFor(file.getInt(offset + StoredRecord.SIZE_AT));

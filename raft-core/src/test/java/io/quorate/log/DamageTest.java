@@ -142,7 +142,7 @@ class DamageTest {
   @Test
   void refusesALogOfALaterFormat() {
     List<String> segments = segments();
-    FaultyContent newest = disk.file(segments.get(segments.size() - 1));
+    FaultyContent newest = disk.file(segments.getLast());
     ByteBuffer header = ByteBuffer.wrap(newest.bytes().clone());
     int crcAt = StoredRecord.HEADER_BYTES + header.getInt(StoredRecord.SIZE_AT);
     header.putInt(StoredRecord.HEADER_BYTES, 99);

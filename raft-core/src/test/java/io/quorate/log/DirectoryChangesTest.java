@@ -104,7 +104,7 @@ class DirectoryChangesTest {
   void replacedSegment() throws IOException {
     try (SegmentLog storage = open()) {
       fill(storage, 1, 2);
-      Path replaced = segments().get(segments().size() - 1);
+      Path replaced = segments().getLast();
       Files.move(Files.copy(replaced, elsewhere), replaced, StandardCopyOption.REPLACE_EXISTING);
       assertThat(storage.missingFile()).contains(replaced.toString());
       fill(storage, 3, 15);

@@ -50,7 +50,7 @@ class GapsFormatsWriter {
     }
 
     List<SegmentName> segments = SegmentName.among(List.copyOf(disk.files().keySet()));
-    byte[] newest = disk.file(segments.get(segments.size() - 1).toString()).bytes();
+    byte[] newest = disk.file(segments.getLast().toString()).bytes();
     assertThat(ByteBuffer.wrap(newest).getInt(StoredRecord.HEADER_BYTES))
         .as("the format of the newest segment, which is 3 without gaps")
         .isGreaterThan(3);

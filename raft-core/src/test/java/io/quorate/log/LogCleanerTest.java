@@ -106,7 +106,7 @@ class LogCleanerTest {
 
   private int formatOfNewestSegment() {
     List<SegmentName> all = SegmentName.among(List.copyOf(disk.files().keySet()));
-    byte[] newest = disk.file(all.get(all.size() - 1).toString()).bytes();
+    byte[] newest = disk.file(all.getLast().toString()).bytes();
     return ByteBuffer.wrap(newest).getInt(StoredRecord.HEADER_BYTES);
   }
 

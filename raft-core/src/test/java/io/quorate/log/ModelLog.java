@@ -65,7 +65,7 @@ record ModelLog(Map<GroupId, Group> groups) {
         List<LogEntry> read = new ArrayList<>();
         while (next <= group.outline().lastIndex()) {
           read.addAll(storage.entries(id, next, group.outline().lastIndex(), 1_000));
-          next = read.get(read.size() - 1).index() + 1;
+          next = read.getLast().index() + 1;
         }
         if (!read.equals(group.entries())) {
           return false;

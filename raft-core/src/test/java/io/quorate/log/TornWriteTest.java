@@ -59,7 +59,7 @@ class TornWriteTest {
       throws IOException {
     SegmentLog storage = SegmentLog.open(disk.start(), SEGMENT_BYTES);
     List<SegmentName> all = SegmentName.among(List.copyOf(disk.files().keySet()));
-    tearSync(disk, disk.file(all.get(all.size() - 1).toString()), payload, isKept);
+    tearSync(disk, disk.file(all.getLast().toString()), payload, isKept);
     LogEntry entry = new LogEntry(2, 1, EntryKind.COMMAND, Bytes.utf8(payload));
     assertThatThrownBy(() -> storage.write(List.of(append(entry)))).isInstanceOf(Crash.class);
   }

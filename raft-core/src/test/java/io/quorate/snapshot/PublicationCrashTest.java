@@ -206,7 +206,7 @@ class PublicationCrashTest {
       }
       failing.disarm();
       listed = store.list(G);
-      assertThat(states.get(states.size() - 1).contains(listed))
+      assertThat(states.getLast().contains(listed))
           .as("after step " + step + ": " + listed)
           .isTrue();
       readsAll(store);

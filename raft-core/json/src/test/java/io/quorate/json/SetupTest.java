@@ -101,7 +101,7 @@ class SetupTest {
     replica.restoreFrom(replica);
     replica.apply(new Book("b", true));
     assertThat(replica.apply(new Book("cc", false))).isEqualTo("\"[a, cc] {a=1, cc=1} 2\"");
-    assertThat(gauges.get(gauges.size() - 1)).isEqualTo(Map.of("a", 1, "cc", 2));
+    assertThat(gauges.getLast()).isEqualTo(Map.of("a", 1, "cc", 2));
   }
 
   @Test

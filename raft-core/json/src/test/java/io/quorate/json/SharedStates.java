@@ -148,7 +148,7 @@ final class SharedStates {
   }
 
   private static Object last(List<Object> path) {
-    return path.get(path.size() - 1);
+    return path.getLast();
   }
 
   private static boolean isMutable(Object value) {

@@ -64,7 +64,7 @@ class TypedTimerTest {
 
   private static void endOne(Holds holds, Instant now) {
     List<String> first = holds.due.firstEntry().getValue();
-    first.remove(first.size() - 1);
+    first.removeLast();
     holds.due.values().removeIf(List::isEmpty);
   }
 

@@ -150,7 +150,7 @@ final class ReplacingUpdates {
       } else if (sql.isAt(i, "DELETE", "FROM")) {
         writes.add(new Write("DELETE", tableAt(sql, i + 2), "", Set.of()));
       } else if (sql.isAt(i, "UPDATE", "SET") && !writes.isEmpty()) { // An upsert never replaces.
-        writes.add(new Write("UPDATE", writes.get(writes.size() - 1).table(), "ABORT", Set.of()));
+        writes.add(new Write("UPDATE", writes.getLast().table(), "ABORT", Set.of()));
       } else if (sql.isAt(i, "UPDATE")) {
         String policy = sql.isAt(i + 1, "OR") ? sql.keyword(i + 2) : "";
         String table = tableAt(sql, i + (policy.isEmpty() ? 1 : 3));

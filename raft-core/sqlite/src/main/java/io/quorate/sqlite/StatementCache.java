@@ -7,7 +7,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.SequencedMap;
 
 /**
  * The prepared statements that no command is using. A restarted server has none, so a reused
@@ -22,7 +22,7 @@ final class StatementCache {
   private final Connection db;
   private final SqlRules rules;
   private final DeepStack stack;
-  private final Map<String, Prepared> idle = new LinkedHashMap<>();
+  private final SequencedMap<String, Prepared> idle = new LinkedHashMap<>();
   private long generation;
 
   StatementCache(Connection db, SqlRules rules, DeepStack stack) {
@@ -72,7 +72,7 @@ final class StatementCache {
       used.statement().getGeneratedKeys().close();
     }
     if (idle.size() > MAX_STATEMENTS) {
-      Prepared oldest = idle.values().iterator().next();
+      Prepared oldest = idle.firstEntry().getValue();
       idle.remove(oldest.key());
       oldest.statement().close();
     }

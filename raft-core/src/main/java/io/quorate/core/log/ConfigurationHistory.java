@@ -101,8 +101,8 @@ final class ConfigurationHistory {
   /** Forgets the configurations from this index on, except the oldest one. */
   void truncateFrom(long index) {
     while (history.size() > 1 && currentIndex() >= index) {
-      history.remove(history.size() - 1);
-      current = history.get(history.size() - 1);
+      history.removeLast();
+      current = history.getLast();
     }
   }
 }

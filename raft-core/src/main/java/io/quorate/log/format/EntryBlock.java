@@ -143,7 +143,7 @@ public final class EntryBlock {
       do {
         noted.add(entry());
       } while (next());
-    } else if (starts.isEmpty() || starts.get(starts.size() - 1).term() != term) {
+    } else if (starts.isEmpty() || starts.getLast().term() != term) {
       noted.add(new LogEntry(index, term, kind, Bytes.EMPTY));
     }
     RecoveredLog result =

@@ -326,7 +326,7 @@ public final class GroupLog {
       copy = new SparseIndex();
     }
     copy.add(blocks, true);
-    Block last = blocks.get(blocks.size() - 1);
+    Block last = blocks.getLast();
     copiedThrough = last.firstIndex() + last.entries() - 1;
   }
 

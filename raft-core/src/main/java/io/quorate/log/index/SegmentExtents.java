@@ -86,7 +86,7 @@ final class SegmentExtents {
   /** Notes a block that follows all others. */
   synchronized void add(GroupId group, Block block) {
     List<ExtentPage> pages = groups.computeIfAbsent(group, key -> new ArrayList<>(1));
-    ExtentPage last = pages.isEmpty() ? null : pages.get(pages.size() - 1);
+    ExtentPage last = pages.isEmpty() ? null : pages.getLast();
     if (last != null && last.accepts(block)) {
       addedBytes -= last.memoryBytes();
       last.add(block);

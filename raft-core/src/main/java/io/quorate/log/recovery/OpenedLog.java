@@ -66,7 +66,7 @@ public record OpenedLog(
         inUse,
         replay.header().gaps(),
         unneeded,
-        all.isEmpty() ? 0 : all.get(all.size() - 1).number(),
+        all.isEmpty() ? 0 : all.getLast().number(),
         replay.nextBatch(),
         replay.canContinue() ? replay.ends().get(0) : null);
   }

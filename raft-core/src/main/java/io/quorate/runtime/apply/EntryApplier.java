@@ -133,7 +133,7 @@ final class EntryApplier<C, R> {
 
   private void onApplied(Entries<C, R> batch) throws NodeFailure {
     List<LogEntry> entries = batch.committed().entries();
-    long last = entries.get(entries.size() - 1).index();
+    long last = entries.getLast().index();
     parts.capture().onApplied(last, entries.size(), batch.committed().weight());
     digests.onApplied(last);
     parts.watches().onChange();

@@ -7,7 +7,7 @@ import io.quorate.model.Bytes;
 import io.quorate.session.OverflowResponses;
 import io.quorate.session.SessionDecision.Duplicate;
 import java.util.LinkedHashSet;
-import java.util.Set;
+import java.util.SequencedSet;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +34,7 @@ public final class ResultCache {
   private final long maxBytes;
 
   /** Shares that have responses. The one that was added to last comes last. */
-  private final Set<Share> shares = new LinkedHashSet<>();
+  private final SequencedSet<Share> shares = new LinkedHashSet<>();
 
   private long bytes;
 
@@ -71,7 +71,7 @@ public final class ResultCache {
         shares.remove(this);
         shares.add(this);
         while (bytes > maxBytes) {
-          shares.iterator().next().removeFirst();
+          shares.getFirst().removeFirst();
         }
       }
     }

@@ -22,7 +22,7 @@ final class DigestJournal {
   }
 
   private long lastIndex() {
-    return digests.isEmpty() ? 0 : digests.get(digests.size() - 1).index();
+    return digests.isEmpty() ? 0 : digests.getLast().index();
   }
 
   /** Adds a digest of this process, unless there is a later one. Returns whether it did. */

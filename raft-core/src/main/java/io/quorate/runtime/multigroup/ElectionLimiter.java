@@ -7,6 +7,7 @@ import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.SequencedSet;
 import java.util.Set;
 
 /**
@@ -55,7 +56,7 @@ public final class ElectionLimiter {
     private final Set<ElectionPermit> taken = new HashSet<>();
 
     /** Groups that wait for a turn, in the order in which they asked. */
-    private final Set<ElectionPermit> waiting = new LinkedHashSet<>();
+    private final SequencedSet<ElectionPermit> waiting = new LinkedHashSet<>();
 
     /**
      * Returns whether the group has its turn now. Otherwise {@link ElectionPermit#call} follows.
@@ -74,7 +75,7 @@ public final class ElectionLimiter {
       waiting.remove(group);
       taken.remove(group);
       while (taken.size() < backoff.limit(now) && !waiting.isEmpty()) {
-        ElectionPermit next = waiting.iterator().next();
+        ElectionPermit next = waiting.getFirst();
         // If memory is exhausted, the group must keep its place.
         if (next.call()) {
           taken.add(next);

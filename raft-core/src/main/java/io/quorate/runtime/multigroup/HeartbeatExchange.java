@@ -19,6 +19,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -74,7 +75,7 @@ public final class HeartbeatExchange implements Workers.Handler<HeartbeatExchang
   private long spreadRequest;
 
   /** Requests that this server has followed, the oldest first. */
-  private final Set<Long> followedRequests = new LinkedHashSet<>();
+  private final SequencedSet<Long> followedRequests = new LinkedHashSet<>();
 
   /**
    * Creates a worker without neighbours.
@@ -186,7 +187,7 @@ public final class HeartbeatExchange implements Workers.Handler<HeartbeatExchang
       return;
     }
     if (followedRequests.size() > MAX_FOLLOWED_REQUESTS) {
-      followedRequests.remove(followedRequests.iterator().next());
+      followedRequests.removeFirst();
     }
     spreadRequest = request;
     nextHeartbeat = now;

@@ -5,7 +5,7 @@ import io.quorate.model.Bytes;
 import io.quorate.session.SessionCommand;
 import io.quorate.session.SessionId;
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +30,7 @@ final class ClientOrder {
   }
 
   /** The sessions, from the least recently used one. */
-  private final Map<SessionId, Passed> sessions = new LinkedHashMap<>(16, 0.75f, true);
+  private final SequencedMap<SessionId, Passed> sessions = new LinkedHashMap<>(16, 0.75f, true);
 
   /** The session of the last command, which is often that of the next one. */
   private @Nullable Passed latest;
@@ -49,7 +49,7 @@ final class ClientOrder {
       passed = sessions.computeIfAbsent(SessionCommand.sessionOf(payload), Passed::new);
       latest = passed;
       if (sessions.size() > MAX_SESSIONS) {
-        sessions.remove(sessions.keySet().iterator().next());
+        sessions.pollFirstEntry();
       }
     }
     long number = SessionCommand.sequenceOf(payload);

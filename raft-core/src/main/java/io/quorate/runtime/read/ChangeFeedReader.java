@@ -77,7 +77,7 @@ public record ChangeFeedReader(
   }
 
   private void answer(List<LogEntry> entries) {
-    long next = entries.get(entries.size() - 1).index() + 1;
+    long next = entries.getLast().index() + 1;
     List<Entry<Bytes>> commands = appliedCommands(entries);
     if (commands.isEmpty()) {
       requests.forEach(request -> request.moveTo(next));

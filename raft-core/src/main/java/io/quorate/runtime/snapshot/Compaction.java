@@ -50,7 +50,7 @@ public final class Compaction {
   /** Notes entries that a witness writes to its log. It applies none, but also keeps the newest. */
   public void onWritten(List<LogEntry> entries) {
     if (!entries.isEmpty()) {
-      onApplied(entries.get(entries.size() - 1).index(), entries.size(), LogEntry.weight(entries));
+      onApplied(entries.getLast().index(), entries.size(), LogEntry.weight(entries));
     }
   }
 

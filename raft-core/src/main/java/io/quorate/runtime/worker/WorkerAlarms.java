@@ -80,7 +80,7 @@ final class WorkerAlarms {
   }
 
   private void remove(Alarm alarm) {
-    Alarm last = heap.remove(heap.size() - 1);
+    Alarm last = heap.removeLast();
     if (alarm.place < heap.size()) {
       settle(last, alarm.place);
     }

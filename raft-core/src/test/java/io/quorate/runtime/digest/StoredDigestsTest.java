@@ -85,7 +85,7 @@ class StoredDigestsTest {
 
     List<KeyedDigest> kept = journal.from(0, /* withOwn= */ true);
     assertThat(kept).hasSize(DigestJournal.MAX_DIGESTS);
-    assertThat(kept.get(kept.size() - 1).index()).isEqualTo(10_000);
+    assertThat(kept.getLast().index()).isEqualTo(10_000);
     for (int i = 1; i < kept.size(); i++) {
       assertThat(kept.get(i).index() - kept.get(i - 1).index()).isBetween(1L, 400L);
     }

@@ -231,7 +231,7 @@ class PacedOutputTest {
     @Override
     public void await(CompletableFuture<?> future, long nanos) {
       if (!future.isDone()) {
-        long before = now == pausedUntil ? pauseMillis.remove(pauseMillis.size() - 1) : 0;
+        long before = now == pausedUntil ? pauseMillis.removeLast() : 0;
         pauseMillis.add(before + nanos / MILLI);
         pausedUntil = now + nanos;
         pass(nanos / MILLI);

@@ -28,11 +28,11 @@ class WaitingReadsTest {
   void manyReads() {
     SteppedNode node = new SteppedNode(A).leading();
     List<TrackedRequest<Integer>> reads = new ArrayList<>();
-    while (reads.isEmpty() || reads.get(reads.size() - 1).failure() == null) {
+    while (reads.isEmpty() || reads.getLast().failure() == null) {
       reads.add(SteppedNode.track(
           "a read", node.node.read(node.applied::size, ReadConsistency.atLeast(3))));
     }
-    assertThat(reads.remove(reads.size() - 1).failure()).isInstanceOf(OverloadedException.class);
+    assertThat(reads.removeLast().failure()).isInstanceOf(OverloadedException.class);
     assertThat(reads).hasSizeGreaterThan(100_000);
     node.workers.runAll();
     assertThat(reads).noneMatch(read -> read.future().isDone());

@@ -42,7 +42,7 @@ class StatusRelayTest {
   private void answerAs(NodeId server) {
     new StatusRelay(server, workers, sent::addAll, _ -> true)
         .receive((ExtensionMessage) sent.get(0), PAGES);
-    a.receive((ExtensionMessage) sent.get(sent.size() - 1), PAGES);
+    a.receive((ExtensionMessage) sent.getLast(), PAGES);
   }
 
   @Test

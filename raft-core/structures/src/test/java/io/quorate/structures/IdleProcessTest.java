@@ -103,8 +103,7 @@ class IdleProcessTest {
           .isBetween(lease.toNanos() / 5, lease.toNanos() / 4);
     }
     assertThat(lostAt).isDone();
-    assertThat(lostAt.join() - renewedAt.get(renewedAt.size() - 1))
-        .isLessThanOrEqualTo(lease.toNanos() * 9 / 10);
+    assertThat(lostAt.join() - renewedAt.getLast()).isLessThanOrEqualTo(lease.toNanos() * 9 / 10);
   }
 
   @Test

@@ -124,7 +124,7 @@ final class LeaseWorkload implements Resident<Command, Result, StructuresMachine
 
   private SimulatedApplication startRemote() {
     remote.add(start(host.startRemote()));
-    return remote.get(remote.size() - 1);
+    return remote.getLast();
   }
 
   private SimulatedApplication start(ResidentProcess<Command, Result> process) {

@@ -56,8 +56,7 @@ public final class FailoverMain {
 
   private static String summary(List<Times> all, Function<Times, Duration> which) {
     List<Duration> sorted = all.stream().map(which).sorted().toList();
-    return sorted.get(sorted.size() / 2).toMillis() + " "
-        + sorted.get(sorted.size() - 1).toMillis();
+    return sorted.get(sorted.size() / 2).toMillis() + " " + sorted.getLast().toMillis();
   }
 
   private static Times measure(long seed, Duration roundTrip, Duration timeout) {

@@ -82,7 +82,7 @@ class SlowStateMachinesTest {
     List<Boolean> values = new ArrayList<>(List.of(isReady(id)));
     for (int i = 0; i < 300; i++) {
       servers.pass(Duration.ofMillis(200));
-      if (isReady(id) != values.get(values.size() - 1)) {
+      if (isReady(id) != values.getLast()) {
         values.add(isReady(id));
       }
     }

@@ -69,13 +69,12 @@ class ReleaseTwinTest {
   /** The lines up to the first difference, the release's answers, and today's last answer. */
   private record Run(List<String> lines, List<String> answers, String today) {
     boolean differs() {
-      return !answers.get(answers.size() - 1).equals(today);
+      return !answers.getLast().equals(today);
     }
 
     @Override
     public String toString() {
-      return String.join("\n", lines) + "\nrelease: " + answers.get(answers.size() - 1)
-          + "\ntoday:   " + today;
+      return String.join("\n", lines) + "\nrelease: " + answers.getLast() + "\ntoday:   " + today;
     }
   }
 

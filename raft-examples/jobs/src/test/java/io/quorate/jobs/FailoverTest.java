@@ -132,7 +132,7 @@ class FailoverTest {
   private static List<Job> list(JobServers servers) {
     List<Job> all = new ArrayList<>();
     while (true) {
-      long after = all.isEmpty() ? 0 : all.get(all.size() - 1).id();
+      long after = all.isEmpty() ? 0 : all.getLast().id();
       if (!all.addAll(
           List.of(JSON.readValue(body(servers.get("/jobs?after=" + after)), Job[].class)))) {
         return all;

@@ -145,7 +145,7 @@ class HostilePeersTest {
         while (crowd.size() < CROWD) {
           crowd.add(new HostilePeer(NodeAddress.of(servers.cluster().address(server))));
           if (crowd.size() % 2 == 0) {
-            crowd.get(crowd.size() - 1).send(CLIENT_HELLO);
+            crowd.getLast().send(CLIENT_HELLO);
           }
         }
       } finally {

@@ -27,7 +27,7 @@ class RocksStoreTest {
     store.snapshot(StatePosition.ofIndex(2)).close(); // Begins a new WAL file.
     increment(store, 3);
     List<File> wals = StoreFiles.filesIn(live, ".log");
-    File newest = wals.get(wals.size() - 1);
+    File newest = wals.getLast();
     Files.copy(newest.toPath(), image.resolve(newest.getName()));
     store.onClosed();
 

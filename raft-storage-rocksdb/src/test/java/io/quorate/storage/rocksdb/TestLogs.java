@@ -98,7 +98,7 @@ final class TestLogs {
     List<Path> files = files(directory, ".log").stream()
         .filter(file -> file.toFile().length() > 0)
         .toList();
-    return files.get(files.size() - 1);
+    return files.getLast();
   }
 
   static void flip(Path file, long offset) throws IOException {

@@ -21,7 +21,7 @@ final class HelpRequests {
     if (commands.stream().noneMatch(c -> c.isUsageHelpRequested() || c.isVersionHelpRequested())) {
       return;
     }
-    CommandLine last = commands.get(commands.size() - 1);
+    CommandLine last = commands.getLast();
     List<String> options =
         parsed.expandedArgs().stream().takeWhile(word -> !word.equals("--")).toList();
     if (options.stream().noneMatch(word -> word.matches("-[hV]+(=.*)?|--(help|version)(=.*)?"))) {

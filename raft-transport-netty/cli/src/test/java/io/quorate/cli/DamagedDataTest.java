@@ -73,7 +73,7 @@ class DamagedDataTest {
   @Test
   void goesBackToTheOlderSnapshot() throws IOException {
     fill(builder());
-    Path newest = snapshots().get(snapshots().size() - 1);
+    Path newest = snapshots().getLast();
     flipLastByte(newest);
     assertThatThrownBy(() -> builder().restart().start())
         .hasMessageContaining(newest.toString())
@@ -100,7 +100,7 @@ class DamagedDataTest {
         .config(Steady.CONFIG.toBuilder()
             .snapshots(SnapshotPolicy.DEFAULT.toBuilder().trailingEntries(0).build())
             .build()));
-    Path newest = snapshots().get(snapshots().size() - 1);
+    Path newest = snapshots().getLast();
     flipLastByte(newest);
 
     Run run = Run.of("log", "repair", data().toString());

@@ -240,7 +240,7 @@ class TlsTest {
     try {
       while (clients.size() < 8) {
         clients.add(RawEnd.connect(b.localAddress()));
-        clients.get(clients.size() - 1).enter(RawEnd.clientHello(CLUSTER));
+        clients.getLast().enter(RawEnd.clientHello(CLUSTER));
       }
       assertThatThrownBy(() -> ask(b, null)).hasMessageContaining("maxConnections");
       assertThat(b.findings()).anyMatch(finding -> finding.kind().equals("too-many-clients"));

@@ -150,7 +150,7 @@ final class References {
     for (Object value : repeated) {
       Count count = requireNonNull(counts.get(keyOf(value)));
       if (count.places > 1 && !count.form.layout().hasIdentity && !isCopied(value, count)) {
-        return count.added.get(count.added.size() - 1).name + ": this mutable " + nameOf(value)
+        return count.added.getLast().name + ": this mutable " + nameOf(value)
             + " is also stored in " + otherPlaceOf(value, count) + ", and would come back as two"
             + " objects. Store it once and refer to it by a key, or store a copy. Let a record copy"
             + " its lists with List.copyOf. Declare an index transient, and rebuild it in withSetup.";

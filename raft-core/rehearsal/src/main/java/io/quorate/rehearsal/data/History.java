@@ -77,9 +77,7 @@ public final class History {
 
   private static @Nullable ReplayStart copyLast(List<Source.Snapshot> snapshots, Path scratch)
       throws IOException {
-    return snapshots.isEmpty()
-        ? null
-        : ReplayStart.copy(snapshots.get(snapshots.size() - 1), scratch);
+    return snapshots.isEmpty() ? null : ReplayStart.copy(snapshots.getLast(), scratch);
   }
 
   /** Begins with a backup, and continues with the log of the source if there is one. */

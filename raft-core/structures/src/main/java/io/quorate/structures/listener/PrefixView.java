@@ -85,7 +85,7 @@ final class PrefixView {
 
   /** Tells a page, and then the known keys that it has passed over, as absent. */
   private void list(String after, List<Page.Key> page) {
-    String last = page.isEmpty() ? null : page.get(page.size() - 1).key();
+    String last = page.isEmpty() ? null : page.getLast().key();
     Map<String, Long> missing = new TreeMap<>(
         last == null ? known.tailMap(after, false) : known.subMap(after, false, last, true));
     for (Page.Key key : page) {

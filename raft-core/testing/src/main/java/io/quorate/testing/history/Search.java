@@ -175,7 +175,7 @@ final class Search<S> {
    * limit sooner.
    */
   private boolean hidesOpenCall(Event call, S after) {
-    Placed<S> last = order.isEmpty() ? null : order.get(order.size() - 1);
+    Placed<S> last = order.isEmpty() ? null : order.getLast();
     return last != null
         && last.call.isOpenCall()
         && model
@@ -220,7 +220,7 @@ final class Search<S> {
   /** Takes back the last choice and the reads after it. Returns null if there is no choice left. */
   private @Nullable Event takeBackChoice() {
     while (!order.isEmpty()) {
-      Placed<S> last = order.remove(order.size() - 1);
+      Placed<S> last = order.removeLast();
       common = Math.min(common, order.size());
       state = last.before;
       mark(last.call, false);

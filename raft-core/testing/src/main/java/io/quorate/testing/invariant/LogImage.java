@@ -57,9 +57,7 @@ public final class LogImage {
 
   /** Returns the id of the last entry, or of the base if there is no entry. */
   public EntryId last() {
-    return entries.isEmpty()
-        ? base.lastIncluded()
-        : entries.get(entries.size() - 1).id();
+    return entries.isEmpty() ? base.lastIncluded() : entries.getLast().id();
   }
 
   /** Returns the entries. Callers must not modify the list. */
@@ -101,7 +99,7 @@ public final class LogImage {
   public long configurationIndex() {
     return configurations.isEmpty()
         ? base.configurationIndex()
-        : configurations.get(configurations.size() - 1).index();
+        : configurations.getLast().index();
   }
 
   /**

@@ -239,7 +239,7 @@ public final class StateMachineCheck<C, R> {
       requireTwins(
           early,
           late,
-          Specimen.after(entries.get(entries.size() - 1)),
+          Specimen.after(entries.getLast()),
           "two replicas differ if they apply the commands a second apart");
       for (int i = 0; i < entries.size(); i++) {
         try {

@@ -39,7 +39,7 @@ final class LogWriterMain {
       while (true) {
         LogWrite write = write(storage, new GroupId(random.nextInt(3)), random);
         storage.write(List.of(write));
-        LogEntry last = write.entries().get(write.entries().size() - 1);
+        LogEntry last = write.entries().getLast();
         System.out.println(write.group().value() + " " + last.index() + " " + last.term());
         System.out.flush();
       }

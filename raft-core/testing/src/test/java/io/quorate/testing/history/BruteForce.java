@@ -47,7 +47,7 @@ final class BruteForce {
       if (anyOrder(model, order, others)) {
         return true;
       }
-      order.remove(order.size() - 1);
+      order.removeLast();
     }
     return false;
   }

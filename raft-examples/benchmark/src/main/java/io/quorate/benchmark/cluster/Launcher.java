@@ -91,7 +91,7 @@ public final class Launcher implements AutoCloseable {
     String name = "a process of " + candidate.name();
     workspace.start(() -> children.add(
         new ChildJvm<>(name, options, classPath(candidate), () -> new Host(settings))));
-    return children.get(children.size() - 1);
+    return children.getLast();
   }
 
   private Path sharedMemory() throws IOException {

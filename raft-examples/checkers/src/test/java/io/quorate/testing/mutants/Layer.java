@@ -168,7 +168,7 @@ enum Layer {
         }
       }
     }
-    return output.isEmpty() ? "" : output.get(output.size() - 1);
+    return output.isEmpty() ? "" : output.getLast();
   }
 
   /** Returns the layers with these names, for example {@code scenarios,simulation}. */

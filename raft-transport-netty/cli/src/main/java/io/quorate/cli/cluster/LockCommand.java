@@ -35,7 +35,7 @@ public final class LockCommand {
     List<HeldLock> all = new ArrayList<>();
     List<HeldLock> page;
     do {
-      String after = all.isEmpty() ? "" : all.get(all.size() - 1).name();
+      String after = all.isEmpty() ? "" : all.getLast().name();
       page = HeldLock.read(Waits.join(ToolClient.of(client).listLocks(ofElections, after)));
       all.addAll(page);
     } while (page.size() == HeldLock.MAX_PAGE);

@@ -65,7 +65,7 @@ final class MapListCommand extends MapSubcommand {
 
   private void listMaps(Structures structures) {
     List<String> names = structures.mapNames(text(typedAfter), limit);
-    String last = names.isEmpty() ? null : names.get(names.size() - 1);
+    String last = names.isEmpty() ? null : names.getLast();
     Table table = new Table("MAP");
     names.forEach(map -> table.add(Escapes.format(map)));
     print(

@@ -27,10 +27,10 @@ final class OpenCalls {
     if (!contains(call)) {
       return false;
     }
-    ClientCall<?> last = calls.get(calls.size() - 1);
+    ClientCall<?> last = calls.getLast();
     last.position = call.position;
     calls.set(last.position, last);
-    calls.remove(calls.size() - 1);
+    calls.removeLast();
     call.position = -1;
     return true;
   }

@@ -67,7 +67,7 @@ final class FrameWriter {
   /** Adds a message to the last collected frame, if that has merged messages and room. */
   void merge(Message message, int bytes) {
     if (!collected.isEmpty()
-        && collected.get(collected.size() - 1).payload instanceof MergedMessages last
+        && collected.getLast().payload instanceof MergedMessages last
         && collectedBytes + bytes <= MAX_SHARED_BYTES) {
       last.add(message, bytes);
       collectedBytes += bytes;

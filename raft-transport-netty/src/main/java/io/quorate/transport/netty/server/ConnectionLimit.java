@@ -7,6 +7,7 @@ import io.quorate.text.FindingKind;
 import io.quorate.transport.netty.connection.Connection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +32,7 @@ final class ConnectionLimit {
   private final int max;
 
   /** Connections whose other end has proved nothing, from the oldest to the newest. */
-  private final Set<Connection> strangers = new LinkedHashSet<>();
+  private final SequencedSet<Connection> strangers = new LinkedHashSet<>();
 
   private final Set<Connection> clients = new HashSet<>();
   private final Set<Connection> members = new HashSet<>();
@@ -55,7 +56,7 @@ final class ConnectionLimit {
     int protectedHandshakes = Math.max(1, RESERVED_FOR_OPERATORS - reserved.size());
     if (strangers.size() > protectedHandshakes
         && strangers.size() + clients.size() + members.size() > max) {
-      strangers.iterator().next().close("there are more than " + max + " connections");
+      strangers.getFirst().close("there are more than " + max + " connections");
     }
   }
 

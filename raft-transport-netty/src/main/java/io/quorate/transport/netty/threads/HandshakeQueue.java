@@ -69,7 +69,7 @@ public final class HandshakeQueue {
   /** Returns null only after {@link #add} has run out of memory. */
   private synchronized @Nullable Step takeNext() {
     Step begun = removeFirst(step -> !step.isFirst);
-    return begun != null || steps.isEmpty() ? begun : steps.remove(steps.size() - 1);
+    return begun != null || steps.isEmpty() ? begun : steps.removeLast();
   }
 
   private @Nullable Step removeFirst(Predicate<Step> test) {

@@ -35,7 +35,7 @@ final class Chains {
     List<X509Certificate> trusted = leadingTo(authorities, candidates);
     List<X509Certificate> chain = new ArrayList<>(List.of(own));
     while (true) {
-      X509Certificate last = chain.get(chain.size() - 1);
+      X509Certificate last = chain.getLast();
       Optional<X509Certificate> next = issuerOf(last, trusted)
           .or(() -> issuerOf(last, candidates))
           .filter(issuer -> !hasKeyOf(chain, issuer));

@@ -200,7 +200,7 @@ class StrangerProperties {
         core.step(now, new Input.Persisted(persist.sequence()));
       } else if (effect instanceof Effect.Apply apply) {
         List<LogEntry> entries = apply.entries();
-        core.step(now, new Input.Applied(entries.get(entries.size() - 1).index()));
+        core.step(now, new Input.Applied(entries.getLast().index()));
       } else if (effect instanceof Effect.Restore restore) {
         core.step(now, new Input.Restored(restore.snapshot().lastIncluded().index()));
       } else if (effect instanceof Effect.KeepSnapshot keep) {

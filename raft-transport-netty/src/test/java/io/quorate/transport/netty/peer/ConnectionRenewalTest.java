@@ -93,7 +93,7 @@ class ConnectionRenewalTest {
         boolean isRenewed =
             pair.atB.otherEvents().stream().anyMatch(event -> event.startsWith("connected"));
         sent.add(vote(B, A, sent.size() + 1));
-        pair.b.send(List.of(sent.get(sent.size() - 1)));
+        pair.b.send(List.of(sent.getLast()));
         return isRenewed;
       });
       for (Message message : sent) {

@@ -106,7 +106,7 @@ class ProxiedServerTest {
   }
 
   private void awaitUse(NodeAddress address) {
-    Await.until(() -> !used.isEmpty() && used.get(used.size() - 1).equals(address));
+    Await.until(() -> !used.isEmpty() && used.getLast().equals(address));
   }
 
   private static Message large() {

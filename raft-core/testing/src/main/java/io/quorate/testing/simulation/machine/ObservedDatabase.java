@@ -57,7 +57,7 @@ public sealed class ObservedDatabase<C, R, S extends StateMachine<C, R>> extends
     }
 
     private Commit last() {
-      return commits.get(commits.size() - 1);
+      return commits.getLast();
     }
 
     private void keepOnly(Commit commit) {

@@ -43,7 +43,7 @@ public final class StateDirectories {
 
   CrashingFiles create() {
     all.add(new CrashingFiles(root.resolve("state-" + all.size()), random.split()));
-    return all.get(all.size() - 1);
+    return all.getLast();
   }
 
   /** Writes a capture to a file, and its number to the stream. */

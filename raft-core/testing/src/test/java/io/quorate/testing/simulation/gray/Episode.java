@@ -127,7 +127,7 @@ record Episode(
 
   /** Returns the time after which a request may succeed only because the fault ends. */
   long lastJudged() {
-    return probes.get(probes.size() - 1).at - TIMEOUT;
+    return probes.getLast().at - TIMEOUT;
   }
 
   /** Returns the reports from the time on at which the guarantees must hold. */

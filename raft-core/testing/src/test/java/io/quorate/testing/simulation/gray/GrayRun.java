@@ -67,7 +67,7 @@ final class GrayRun implements SimulatedNetwork.Observer {
       callers.propose(probes.get(0), (int) fault.amount());
     }
     while (now() < end) {
-      callers.runAfter(probes.get(probes.size() - 1));
+      callers.runAfter(probes.getLast());
       probes.add(cluster.probe());
     }
     cluster.heal();

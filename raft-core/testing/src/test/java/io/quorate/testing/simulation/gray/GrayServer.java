@@ -236,7 +236,7 @@ final class GrayServer implements AutoCloseable {
   }
 
   Report report() {
-    Health ofLast = nodes.get(nodes.size() - 1).health();
+    Health ofLast = nodes.getLast().health();
     return new Report(
         isForOneNode ? ofLast : runtime.health(Set.of()),
         ofLast,

@@ -138,7 +138,7 @@ final class ReadinessOracles {
   }
 
   static Verdict allAreReadyAgain(Episode episode) {
-    Probe last = episode.recovery().get(episode.recovery().size() - 1);
+    Probe last = episode.recovery().getLast();
     String why = whyNotRecovered(last, episode.requests());
     return why.isEmpty() ? Verdict.HELD : Verdict.failed(last.at(), "long after the fault, " + why);
   }
@@ -148,7 +148,7 @@ final class ReadinessOracles {
    * have extended.
    */
   static long recoveryNanos(List<Probe> probes) {
-    Probe last = probes.get(probes.size() - 1);
+    Probe last = probes.getLast();
     boolean lacksLeader = last.reports().values().stream()
         .allMatch(report -> report.groups().stream().anyMatch(status -> status.leader() == null));
     return Episode.SOON + (lacksLeader || hasRelapse(probes) ? 4 * Episode.TIMEOUT : 0);

@@ -144,7 +144,7 @@ public final class Disk {
     List<EntryId> termStarts = new ArrayList<>();
     List<LogEntry> controlEntries = new ArrayList<>();
     for (LogEntry entry : log.entries()) {
-      if (termStarts.isEmpty() || termStarts.get(termStarts.size() - 1).term() != entry.term()) {
+      if (termStarts.isEmpty() || termStarts.getLast().term() != entry.term()) {
         termStarts.add(entry.id());
       }
       if (entry.kind().isControl()) {

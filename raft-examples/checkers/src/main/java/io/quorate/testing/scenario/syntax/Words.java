@@ -39,7 +39,7 @@ public final class Words {
 
   /** Returns the text of the line without its comment. */
   public String source() {
-    return source.substring(0, tokens.get(tokens.size() - 1).column() - 1).strip();
+    return source.substring(0, tokens.getLast().column() - 1).strip();
   }
 
   /** Returns whether all words have been read. */
