@@ -27,6 +27,11 @@ jobs:
             echo "::error::Replace quorate.example with the address of the project."
             exit 1
           fi
+      # The guards run the last release on the JDK from which its users upgrade.
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
@@ -42,9 +47,9 @@ jobs:
       - name: Pack
         run: |
           mkdir target/assets
-          cp raft-transport-netty/cli/target/quorate.jar target/assets
+          cp raft-transport-netty/cli/target/{quorate,quorate.jar} target/assets
           (cd target/release && zip -qr ../assets/release.zip io -x '*maven-metadata*')
-          (cd target/assets && sha256sum quorate.jar release.zip >SHA256SUMS)
+          (cd target/assets && sha256sum quorate quorate.jar release.zip >SHA256SUMS)
       - name: Draft the release
         env:
           GH_TOKEN: ${{ github.token }}
