@@ -86,8 +86,9 @@
     <errorprone.version>2.54.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
-    <!-- InvalidBlockTag takes the standard Javadoc tag @hidden for a mistake. -->
-    <errorprone.arguments>-Xplugin:ErrorProne -Xep:InvalidBlockTag:OFF -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.*/.* -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.ParentCommand,picocli.CommandLine.Spec</errorprone.arguments>
+    <!-- InvalidBlockTag takes the standard Javadoc tag @hidden for a mistake.
+         IfChainToSwitch asks for switches that PatternSwitchTest forbids. -->
+    <errorprone.arguments>-Xplugin:ErrorProne -Xep:InvalidBlockTag:OFF -Xep:IfChainToSwitch:OFF -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.*/.* -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.ParentCommand,picocli.CommandLine.Spec</errorprone.arguments>
 
     <!-- The profile "coverage" sets this property. Surefire needs it in every build. -->
     <argLine/>

@@ -85,8 +85,8 @@ class ClosingDuringApplyTest {
   private RaftNode<String, String> blocked() throws Exception {
     RaftNode<String, String> node = start(1, database);
     long first = node.propose("first").get().index();
-    CompletableFuture<?> unused = node.propose("block");
-    unused = node.propose("next");
+    var _ = node.propose("block");
+    var _ = node.propose("next");
     database.entered.get();
     Await.until(node, () -> {
       RaftStatus status = node.status();

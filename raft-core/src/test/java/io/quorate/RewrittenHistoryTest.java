@@ -169,6 +169,7 @@ class RewrittenHistoryTest {
   }
 
   /** Stores changed digests with a correct checksum. */
+  @SuppressWarnings("ByteBufferBackingArray") // The callers wrap a whole array.
   private static void writeDigests(Path file, ByteBuffer content) throws IOException {
     int end = content.limit() - Integer.BYTES;
     CRC32C crc = new CRC32C();

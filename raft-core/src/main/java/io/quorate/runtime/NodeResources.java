@@ -199,13 +199,12 @@ final class NodeResources {
    * to the network, the loop, and the workers that carry out its effects. Does not wait.
    */
   private void beginClose() {
-    CompletableFuture<?> unused =
-        parts.apply.endCalls(capturesEnded).thenRun(() -> callEnded.complete(null));
+    var _ = parts.apply.endCalls(capturesEnded).thenRun(() -> callEnded.complete(null));
     parts.snapshots.abortCaptures();
     parts.digests.worker().close();
     parts.forgetStateSize();
     // The others may elect a leader while this node waits for its state machine.
-    unused = parts.leaderServices.close();
+    var _ = parts.leaderServices.close();
     server.disconnect(group, this);
     parts.node.loop().close(Duration.ZERO);
     parts.node.loop().whenEnded(() -> {

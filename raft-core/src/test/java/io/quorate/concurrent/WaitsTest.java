@@ -97,8 +97,8 @@ class WaitsTest {
     AtomicReference<Thread> ofCallback = new AtomicReference<>();
     Thread waiter = new Thread(() -> way.await(future));
     // The callbacks of a future run from the last one to the first one.
-    CompletableFuture<?> unused = future.thenRun(() -> ofCallback.set(Thread.currentThread()));
-    unused = future.thenRun(() -> Await.until(() -> !waiter.isAlive()));
+    var _ = future.thenRun(() -> ofCallback.set(Thread.currentThread()));
+    var _ = future.thenRun(() -> Await.until(() -> !waiter.isAlive()));
     waiter.start();
     awaitBlocked(waiter);
 

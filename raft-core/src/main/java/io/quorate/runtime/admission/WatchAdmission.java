@@ -60,12 +60,12 @@ public final class WatchAdmission {
     }
     CompletableFuture<Optional<T>> future = admission.submit(watch);
     // The caller may cancel or complete the future, and the watch must not wait for its deadline.
-    CompletableFuture<?> unused = future.whenComplete((answer, failure) -> {
+    var _ = future.whenComplete((answer, failure) -> {
       if (!watch.isEnded()) {
         watch.fail(new CancellationException());
       }
     });
-    unused = admission
+    var _ = admission
         .read(
             () -> {
               watches.begin(watch);

@@ -246,8 +246,8 @@ public final class Candidate implements AutoCloseable {
     };
     // Only a loss may use the thread that is reserved for losses.
     Scheduler scheduler = session.scheduler();
-    CompletableFuture<?> unused = begun.ended.thenRunAsync(stop, scheduler.leaseCallbacks());
-    unused = begun.ended.runAfterBothAsync(
+    var _ = begun.ended.thenRunAsync(stop, scheduler.leaseCallbacks());
+    var _ = begun.ended.runAfterBothAsync(
         session.keeper().whenLost(begun.lease), stop, scheduler.losses());
   }
 

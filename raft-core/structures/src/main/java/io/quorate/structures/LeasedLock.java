@@ -228,7 +228,7 @@ public final class LeasedLock {
     CompletableFuture<T> future = session.scope().newWait();
     Acquisition acquisition = request(nanos);
     // The timer may end the wait, and must never run the user's stages.
-    CompletableFuture<?> unused = acquisition
+    var _ = acquisition
         .within(nanos)
         .whenCompleteAsync(
             (granted, failure) -> {
@@ -248,7 +248,7 @@ public final class LeasedLock {
               }
             },
             session.scheduler().leaseCallbacks());
-    unused = future.whenComplete((value, failure) -> acquisition.abandon());
+    var _ = future.whenComplete((value, failure) -> acquisition.abandon());
     return future;
   }
 

@@ -72,9 +72,9 @@ class NodeGroupTest {
     Poller poller = new Poller(group, new VirtualProcess());
     Question.Watch watch = new Question.Watch(new Question.CounterValue("c"), 0);
 
-    var unused = poller.watch(watch, Poller.LONG_WAIT);
-    unused = poller.watch(watch, Duration.ofSeconds(1));
-    unused = group.watch(watch, Duration.ofHours(1));
+    var _ = poller.watch(watch, Poller.LONG_WAIT);
+    var _ = poller.watch(watch, Duration.ofSeconds(1));
+    var _ = group.watch(watch, Duration.ofHours(1));
 
     assertThat(timeouts)
         .containsExactly(Duration.ofSeconds(30), Duration.ofSeconds(1), Duration.ofHours(1));

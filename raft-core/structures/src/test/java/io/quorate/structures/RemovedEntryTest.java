@@ -56,8 +56,8 @@ class RemovedEntryTest {
       String added = "k" + Character.toString(0x1F600 + round);
       map.register(added, "up");
       process.advance(Duration.ofMillis(random.nextInt(600)));
-      var unused = map.deleteAsync(added);
-      unused = map.deleteAsync("k" + random.nextInt(count));
+      var _ = map.deleteAsync(added);
+      var _ = map.deleteAsync("k" + random.nextInt(count));
       if (random.nextInt(10) == 0) {
         process.restoreSnapshot();
       }

@@ -60,8 +60,8 @@ class WaitingCallbacksTest {
         mayEnd.join();
       };
       for (int i = 0; i < 2; i++) {
-        var unused = lease.whenLost().thenRun(stage);
-        unused =
+        var _ = lease.whenLost().thenRun(stage);
+        var _ =
             CompletableFuture.anyOf(lease.whenLost(), new CompletableFuture<>()).thenRun(stage);
       }
       var closing = Servers.Background.start(() -> {

@@ -174,8 +174,8 @@ class SlowStateMachinesTest {
     burst(400, N1);
 
     assertRefused(servers.node(N2).propose(1000L));
-    CompletableFuture<?> unused = servers.node(N1).propose(-1L);
-    unused = servers.node(N2).propose(-2L);
+    var _ = servers.node(N1).propose(-1L);
+    var _ = servers.node(N2).propose(-2L);
     servers.pass(Duration.ofMinutes(1));
     assertThat(servers.await(servers.node(N1).propose(0L)).result()).isEqualTo(-2);
   }

@@ -62,7 +62,7 @@ final class ServerMain {
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
       }
     }
-    var unused = Executors.newSingleThreadScheduledExecutor()
+    var _ = Executors.newSingleThreadScheduledExecutor()
         .scheduleAtFixedRate(main::write, 0, 20, TimeUnit.MILLISECONDS);
     new BufferedReader(new InputStreamReader(System.in, UTF_8)).lines().forEach(main::obey);
     Runtime.getRuntime().halt(0);
@@ -71,7 +71,7 @@ final class ServerMain {
   private void write() {
     RaftNode<Long, Long> node = nodes.get(0L);
     for (int i = 0; i < 4 && node.status().role() == RaftRole.LEADER && places.tryAcquire(); i++) {
-      var unused = node.propose(1L).whenComplete((applied, failure) -> places.release());
+      var _ = node.propose(1L).whenComplete((applied, failure) -> places.release());
     }
   }
 
@@ -82,7 +82,7 @@ final class ServerMain {
       case "close" -> nodes.get(Long.valueOf(words[1])).close();
       case "campaign" -> requireNonNull(structures).election("billing").campaign(words[1]);
       case "lock" -> {
-        var unused = requireNonNull(structures)
+        var _ = requireNonNull(structures)
             .leasedLock(words[1])
             .withLabel("<b>worker</b>")
             .withLease(Duration.ofHours(1))

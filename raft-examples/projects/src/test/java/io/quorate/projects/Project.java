@@ -63,8 +63,7 @@ final class Project {
 
   /** Lists dependencies, each as {@code group:artifact:version}, before or after Quorate. */
   Project dependOn(Order order, String... coordinates) {
-    String added =
-        Stream.of(coordinates).map(Project::dependency).collect(Collectors.joining());
+    String added = Stream.of(coordinates).map(Project::dependency).collect(Collectors.joining());
     pom = order == Order.QUORATE_FIRST
         ? replace(pom, "</dependencies>", added + "</dependencies>")
         : replace(pom, "<dependencies>", "<dependencies>" + added);

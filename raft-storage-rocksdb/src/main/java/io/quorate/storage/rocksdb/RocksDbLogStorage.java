@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.storage.rocksdb;
 
+import static java.util.Objects.requireNonNull;
+
 import io.quorate.RaftException;
 import io.quorate.concurrent.Waits;
 import io.quorate.model.Bytes;
@@ -384,7 +386,7 @@ public final class RocksDbLogStorage implements LogStorage {
       Waits.join(released);
     } catch (CompletionException e) {
       if (e.getCause() instanceof UncheckedIOException failed) {
-        throw RaftException.forCaller(failed.getCause());
+        throw RaftException.forCaller(requireNonNull(failed.getCause()));
       }
       throw e;
     }

@@ -64,7 +64,7 @@ public final class Shutdown {
   private void after(CompletableFuture<?> step, Runnable next) {
     CompletableFuture<Void> over = new CompletableFuture<>();
     scheduler.schedule(() -> over.complete(null), STEP.toNanos());
-    CompletableFuture<?> unused = step.whenComplete((value, failure) -> over.complete(null));
-    unused = over.thenRun(next);
+    var _ = step.whenComplete((value, failure) -> over.complete(null));
+    var _ = over.thenRun(next);
   }
 }

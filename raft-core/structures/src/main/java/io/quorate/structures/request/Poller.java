@@ -50,8 +50,8 @@ public final class Poller {
       Question.Watch watch, Supplier<CompletableFuture<Optional<Result>>> start) {
     Poll poll = new Poll(watch, new CompletableFuture<>());
     CompletableFuture<Optional<Result>> waiting = Failures.attempt(start);
-    CompletableFuture<?> unused = poll.change.whenComplete((_, _) -> waiting.cancel(false));
-    unused = waiting.whenComplete((answer, failure) -> {
+    var _ = poll.change.whenComplete((_, _) -> waiting.cancel(false));
+    var _ = waiting.whenComplete((answer, failure) -> {
       if (failure == null) {
         poll.change.complete(answer);
       } else if (Failures.isTransient(failure)) {

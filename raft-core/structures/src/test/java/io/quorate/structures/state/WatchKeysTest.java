@@ -34,9 +34,9 @@ class WatchKeysTest {
   @Test
   void aHandOverRunsNoConditionOfOtherKeys() {
     for (int i = 0; i < 100; i++) {
-      var unused = watch(new Question.Lookup(new MapKey("m", "other" + i)));
-      unused = watch(new Question.Holder(new LockName(false, "other" + i)));
-      unused = watch(new Question.ClaimState(new ClaimId(1_000_000, i)));
+      var _ = watch(new Question.Lookup(new MapKey("m", "other" + i)));
+      var _ = watch(new Question.Holder(new LockName(false, "other" + i)));
+      var _ = watch(new Question.ClaimState(new ClaimId(1_000_000, i)));
     }
     var _ = watch(new Question.Changes("m", "other", 0));
     looks.set(0);

@@ -29,6 +29,7 @@ final class Reception implements Operations {
   private final Map<String, String> heard = new ConcurrentSkipListMap<>();
   private @Nullable LockHandle ofDoor;
 
+  @SuppressWarnings("UnnamedVariable") // The old release compiles this for Java 17.
   Reception(Structures structures) {
     desk = new Desk(structures);
     door = structures.leasedLock("door").withAutoRenewal();

@@ -24,6 +24,7 @@ public final class ProgressBar implements AutoCloseable {
   }
 
   /** Returns whether a person reads the output. */
+  @SuppressWarnings("SystemConsoleNull") // JDK 25 returns null without a terminal.
   static boolean isTerminal() {
     Console console = System.console();
     return console != null && console.isTerminal() && !"dumb".equals(System.getenv("TERM"));

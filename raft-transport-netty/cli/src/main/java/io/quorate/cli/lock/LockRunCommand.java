@@ -166,13 +166,13 @@ public final class LockRunCommand extends ClusterCommand {
       throwUnlessWaitGoesOn(e);
     }
     CompletableFuture<Optional<LockHandle>> granted = lock.tryAcquireAsync(waitLeft());
-    Object unused = Waits.join(CompletableFuture.anyOf(granted, signals.firstExitCode));
+    var _ = Waits.join(CompletableFuture.anyOf(granted, signals.firstExitCode));
     if (granted.cancel(false)) {
       return Optional.empty();
     }
     Optional<LockHandle> handle = Waits.join(granted);
     if (handle.isEmpty()) {
-      unused = lock.getHolder(); // It throws if an outage has used up the time.
+      var _ = lock.getHolder(); // It throws if an outage has used up the time.
     }
     return handle;
   }

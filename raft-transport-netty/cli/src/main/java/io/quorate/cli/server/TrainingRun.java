@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
@@ -64,7 +65,7 @@ record TrainingRun(Path directory, String first, String second, String http) {
   }
 
   private static String bind(Socket probe) throws IOException {
-    probe.bind(new InetSocketAddress(LOOPBACK, 0));
+    probe.bind(new InetSocketAddress(InetAddress.ofLiteral(LOOPBACK), 0));
     return LOOPBACK + ":" + probe.getLocalPort();
   }
 
