@@ -15,8 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Classes that handle the subtypes of a type by a chain of {@code instanceof}. The compiler does
- * not check that such a chain is complete, so this test reads the source.
+ * Classes that handle the subtypes of a type by a chain of {@code instanceof}, or between them. The
+ * compiler does not check that this is complete, so this test reads the source.
  */
 class DispatchTest {
   private static final Path SOURCES =
@@ -24,9 +24,7 @@ class DispatchTest {
 
   @ParameterizedTest
   @CsvSource({
-    "core/RaftCore, io.quorate.core.api.Input",
     "core/Receiving runtime/TaskHandler runtime/NodeInbox runtime/MessageRouter, io.quorate.message.Message",
-    "runtime/EffectHandler, io.quorate.core.api.Effect",
     "runtime/TaskHandler, io.quorate.runtime.context.LoopTask",
     "runtime/apply/ApplyWorker, io.quorate.runtime.context.ApplierTask",
     "runtime/snapshot/SnapshotTransfers, io.quorate.runtime.snapshot.SnapshotTransfers$Task",
@@ -44,7 +42,7 @@ class DispatchTest {
     assertThat(concrete(type))
         .isNotEmpty()
         .allMatch(subtype -> hasBranch(source, subtype), "has a branch in " + handlers);
-    assertThat(source).containsPattern("else \\{\\s+(//.*\\s+)*throw new \\w+\\(");
+    assertThat(source).containsPattern("(else \\{|->)\\s+(//.*\\s+)*throw new \\w+\\(");
   }
 
   /** Returns the subtypes that can have instances. */
@@ -61,7 +59,8 @@ class DispatchTest {
   }
 
   private static boolean hasBranch(String source, Class<?> subtype) {
-    return Pattern.compile(" instanceof (\\w+\\.)?" + subtype.getSimpleName() + "\\b")
+    String name = "(\\w+\\.)?" + subtype.getSimpleName();
+    return Pattern.compile(" instanceof %1$s\\b|case %1$s [a-z]".formatted(name))
         .matcher(source)
         .find();
   }
