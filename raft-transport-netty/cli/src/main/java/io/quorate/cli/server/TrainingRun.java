@@ -3,6 +3,7 @@ package io.quorate.cli.server;
 
 import io.quorate.RaftServer;
 import io.quorate.cli.certificates.CertificatesCommand;
+import io.quorate.concurrent.Waits;
 import io.quorate.structures.LockHandle;
 import io.quorate.structures.RemoteStructures;
 import io.quorate.structures.Structures;
@@ -88,7 +89,7 @@ record TrainingRun(Path directory, String first, String second, String http) {
       monitoring.show(server);
       structures.node().awaitReady(TIMEOUT);
       useStructures();
-      structures.node().snapshot().join();
+      Waits.join(structures.node().snapshot());
       useStructures();
       for (String path : List.of("/live", "/status", "/metrics")) {
         var probe = URI.create("http://" + http + path).toURL().openConnection(Proxy.NO_PROXY);
