@@ -31,8 +31,8 @@ class ClassNamesTest {
   private static final List<String> OTHER_LANGUAGES = List.of(".tla", ".cfg", ".proto", ".yaml");
 
   /**
-   * Names of cert-manager, SOFAJRaft, Jackson, ShedLock, Spring, MyBatis and Windows, and the
-   * suffix of the messages in scenarios.
+   * Names of cert-manager, SOFAJRaft, Jackson, ShedLock, Spring, MyBatis, the JDK and Windows, and
+   * the suffix of the messages in scenarios.
    */
   private static final Set<String> FOREIGN = Set.of(
       "Certificate",
@@ -43,6 +43,7 @@ class ClassNamesTest {
       "ErrorAttributes",
       "TransactionTemplate",
       "ManagedTransactionFactory",
+      "sun.misc.Unsafe",
       "Thumbs.db",
       "Response");
 

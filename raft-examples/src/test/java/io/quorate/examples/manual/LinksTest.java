@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class LinksTest {
   private static final Pattern QUOTED_HEADING =
-      Pattern.compile("\\\\\"([^\"]+)\\\\\" in docs/\\S+\\.md");
+      Pattern.compile("\\\\\"([^\"]+)\\\\\" in (docs/\\S+\\.md)");
   private static final Pattern GUIDE = Pattern.compile("\\{@code (docs/\\S+\\.md)}");
 
   @Test
@@ -69,20 +70,19 @@ class LinksTest {
   @Test
   @DisplayName("the manual has every section that a message tells an operator to follow")
   void quotedHeadings() {
-    List<String> quoted = mainSources()
+    List<MatchResult> quoted = mainSources()
         .filter(source -> source.contains("docs/"))
         .map(source -> source.replaceAll("\"\\s+\\+ \"", ""))
-        .flatMap(source -> Page.groups(QUOTED_HEADING, source).stream())
-        .distinct()
+        .flatMap(source -> QUOTED_HEADING.matcher(source).results())
         .toList();
-    List<String> headings = Page.named("docs/operate/recovery.md").headings();
 
     assertThat(quoted).isNotEmpty();
     assertThat(quoted)
-        .filteredOn(quote -> headings.stream()
+        .filteredOn(quote -> Page.named(quote.group(2)).headings().stream()
             .noneMatch(heading ->
-                heading.toLowerCase(Locale.ROOT).contains(quote.toLowerCase(Locale.ROOT))))
-        .as("sections that docs/operate/recovery.md lacks")
+                heading.toLowerCase(Locale.ROOT).contains(quote.group(1).toLowerCase(Locale.ROOT))))
+        .map(MatchResult::group)
+        .as("sections that their page lacks")
         .isEmpty();
   }
 
