@@ -8,7 +8,9 @@ public final class VirtualTime {
   /** Message of the exception for an action that waits. */
   public static final String CANNOT_WAIT =
       "this code runs inside the cluster, and cannot wait for it: time passes only after it has"
-          + " returned. Continue in a stage of the future, for example with thenAccept";
+          + " returned. Continue in a stage of the future, for example with thenAccept. If this is a"
+          + " thread of your own, use the cluster from one thread at a time, or use an"
+          + " ApplicationCluster";
 
   private record Event(long at, long order, Runnable action) implements Comparable<Event> {
     @Override
