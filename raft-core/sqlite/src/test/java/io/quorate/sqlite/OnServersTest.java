@@ -68,7 +68,7 @@ class OnServersTest {
 
   @Test
   void anOldDatabaseKeepsItsNumbersUntilTheUpgradeIsFinished() throws Exception {
-    Frozen.unzip(FrozenReplayTest.archives().get(0), home);
+    Frozen.unzip(Path.of("src/test/resources/formats/preview-7/replay.zip"), home);
     try (var node = FrozenReplayTest.start(new Scripts(home.resolve("state")), home)) {
       Applied<String> old = node.propose(TOKEN).join();
       assertThat(guess(old)).isEqualTo(old.result());

@@ -29,13 +29,14 @@ final class Reception implements Operations {
   private final Map<String, String> heard = new ConcurrentSkipListMap<>();
   private @Nullable LockHandle ofDoor;
 
-  @SuppressWarnings("UnnamedVariable") // The old release compiles this for Java 17.
+  @SuppressWarnings(
+      "UnusedVariable") // This is compiled for Java 17, which has no unnamed variables.
   Reception(Structures structures) {
     desk = new Desk(structures);
     door = structures.leasedLock("door").withAutoRenewal();
     parcel = structures.leasedLock("parcel").withLease(Duration.ofHours(1));
     bell = structures.leasedLock("bell").withLease(Duration.ofMillis(100));
-    var unused = structures
+    var subscription = structures
         .map(Desk.NOTES)
         .addPrefixListener("", (key, state) -> heard.compute(key, (same, old) -> state.value()));
   }
