@@ -24,6 +24,9 @@ class ReadmeProgramTest {
   private static final String CLASS_PATH = System.getProperty("java.class.path");
   private static final Pattern ADDRESS = Pattern.compile("127\\.0\\.0\\.1:\\d+");
 
+  /** The examples on this class path log only warnings, so the log could be empty. */
+  private static final String DEFAULT_LOG_LEVEL = "-Dorg.slf4j.simpleLogger.defaultLogLevel=info";
+
   @TempDir
   private Path directory;
 
@@ -59,7 +62,14 @@ class ReadmeProgramTest {
   private ChildProcess start(String id) throws IOException {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     ProcessBuilder command = new ProcessBuilder(
-        java, "-Xmx256m", "-XX:TieredStopAtLevel=1", "-cp", CLASS_PATH, "Shop.java", id);
+        java,
+        "-Xmx256m",
+        "-XX:TieredStopAtLevel=1",
+        DEFAULT_LOG_LEVEL,
+        "-cp",
+        CLASS_PATH,
+        "Shop.java",
+        id);
     return ChildProcess.piped(
         command.directory(directory.toFile()),
         Redirect.to(directory.resolve(id + ".log").toFile()));
