@@ -146,6 +146,7 @@ class RewrittenHistoryTest {
 
   @Test
   @DisplayName("a replay that differs names the JDK, unless that is known to be the same")
+  @Tag("thorough")
   void changeOfJdk() throws IOException {
     depositAndClose();
     assertThatThrownBy(() -> balanceAfterStart(10))

@@ -122,6 +122,7 @@ class DiskRoomTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   @DisplayName("another program may take the rest of a full disk between any check and its write")
+  @Tag("thorough")
   void losesRaceForSpace(boolean compacts) throws IOException {
     for (int checks = 1; checks < 60; checks++) {
       FaultyDisk racing = new FaultyDisk(new SplittableRandom(checks));

@@ -52,6 +52,7 @@ class IndexFilesTest {
 
   @Test
   @DisplayName("whichever byte of an index file is damaged, all entries are right")
+  @Tag("thorough")
   void damage() throws IOException {
     String name = indexed().get(0).indexFile();
     FaultyContent intact = disk.file(name).copy();

@@ -77,6 +77,7 @@ class DeepStateTest {
   }
 
   @Test
+  @Tag("thorough")
   void aThousandLevelsAreCheckedAndRestoredAndMoreFailTheirCommand(@TempDir Path data)
       throws Exception {
     // The page and its creation are two further levels.

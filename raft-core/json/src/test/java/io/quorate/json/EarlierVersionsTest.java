@@ -185,7 +185,7 @@ class EarlierVersionsTest {
             "(Tagged[tags=null]) throws a java.lang.NullPointerException"));
   }
 
-  @Tag("slow")
+  @Tag("thorough")
   @ParameterizedTest
   @MethodSource("mistakes")
   void aMistakeFailsTheTest(Command command, String message) {

@@ -151,6 +151,7 @@ class JsonToolsTest {
   }
 
   @Test
+  @Tag("thorough")
   void aSimulationFailsAtTheCommand() {
     Simulation.of(new Commands("ann")).nodes(1).seeds(1, 1).run().requireNoFailures();
     assertThatThrownBy(

@@ -86,6 +86,7 @@ class ModulePathTest {
   @Test
   @DisplayName(
       "a package that is open only to Jackson gives the bytes and digests of the class path")
+  @Tag("thorough")
   void open() throws Exception {
     String path = compile("opens shop to com.fasterxml.jackson.databind;");
     String onClassPath = run("-cp", path, "shop.Shop");

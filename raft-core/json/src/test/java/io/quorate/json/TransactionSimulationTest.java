@@ -36,6 +36,7 @@ class TransactionSimulationTest
   }
 
   @Test
+  @Tag("thorough")
   void noServerDiverges() {
     Simulation.of(this).seeds(1, Long.getLong("depot.seeds", 3)).run().requireNoFailures();
   }

@@ -128,6 +128,7 @@ class TypedReleasesTest {
   }
 
   @Test
+  @Tag("thorough")
   void aRemovalIsAProblemWithRemoteClients() throws IOException {
     String next = compile(APP.replace(", FAST", "").replace(", int extra", ""));
 
@@ -141,6 +142,7 @@ class TypedReleasesTest {
   }
 
   @Test
+  @Tag("thorough")
   void aRemovalIsANoteWithoutRemoteClients() throws IOException {
     String local = APP.replace(".withRemoteClients()", "");
     String unusual = RESET.replace("Reset()", "Import(java.net.URI from)");
@@ -160,6 +162,7 @@ class TypedReleasesTest {
   }
 
   @Test
+  @Tag("thorough")
   void aMarkedPartDoesNotHideTheRemovalOfItsCommand() throws IOException {
     String commands = RESET.replace("Reset()", "Reset(@Since(2) int delay)")
         + RESET.replace("Reset()", "Shift(Gear from, Gear to)")
@@ -176,6 +179,7 @@ class TypedReleasesTest {
   }
 
   @Test
+  @Tag("thorough")
   void aCommandThatNeedsItsMarkedFieldIsTestedWithIt() throws IOException {
     String command = RESET
         .replace("Reset()", "Move(@Since(2) String from, @Since(2) String to)")
@@ -189,6 +193,7 @@ class TypedReleasesTest {
   }
 
   @Test
+  @Tag("thorough")
   void newCommandsWithOneSimpleNameAreBothTested() throws IOException {
     String create = RESET.replace("Reset", "Create");
     String commands = "interface Orders { @Since(2) " + create + " }"
@@ -201,6 +206,7 @@ class TypedReleasesTest {
   }
 
   @Test
+  @Tag("thorough")
   void anotherNameInJavaIsNoRemoval() throws IOException {
     String renamed = "@com.fasterxml.jackson.annotation.JsonTypeName(\"Reset\") "
         + RESET.replace("Reset", "Clear");
@@ -210,6 +216,7 @@ class TypedReleasesTest {
   }
 
   @Test
+  @Tag("thorough")
   void twoReleasesRemoveACommandThatTheLogContains() throws Exception {
     serve(first, "used", "Add", "Reset", "Add");
     String refusing = compile(APP.replace(MORE, RETIRED));
@@ -226,6 +233,7 @@ class TypedReleasesTest {
   }
 
   @Test
+  @Tag("thorough")
   void resultsAreShownAsJson() throws IOException {
     String refusing = APP.replace(MORE, RESET)
         .replace("return new Total(++app.count);", "throw new RefusedException(\"sold out\");");

@@ -127,7 +127,7 @@ class DeepSqlTest {
   }
 
   /** SQL stays on the caller's thread more often once the application can have functions. */
-  @Tag("slow")
+  @Tag("thorough")
   @ParameterizedTest
   @EnumSource(
       mode = EnumSource.Mode.MATCH_ALL,

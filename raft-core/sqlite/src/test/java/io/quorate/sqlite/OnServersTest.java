@@ -106,6 +106,7 @@ class OnServersTest {
   }
 
   @Test
+  @Tag("thorough")
   void aReadSeesEachAcknowledgedWriteOrFails() throws Exception {
     MemoryNetwork network = new MemoryNetwork();
     NodeId other = NodeId.of("n2");

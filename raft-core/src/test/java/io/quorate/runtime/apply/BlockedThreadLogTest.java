@@ -112,7 +112,7 @@ class BlockedThreadLogTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("thorough")
   @DisplayName("the log of a real process has the stacks of a stage, a command and a query")
   void stacks(@TempDir Path directory) throws Exception {
     try (ChildProcess process =

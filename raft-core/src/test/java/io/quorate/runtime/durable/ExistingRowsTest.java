@@ -161,6 +161,7 @@ class ExistingRowsTest {
   @ParameterizedTest
   @CsvSource({"0, 0", "1000, 5000"})
   @DisplayName("a log that is whole only for the change feed never replaces the snapshot")
+  @Tag("thorough")
   void longLog(long trailingEntries, long everyBytes) throws IOException {
     config = config.toBuilder()
         .snapshots(SnapshotPolicy.builder()

@@ -45,7 +45,7 @@ class FirstStartLogTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("thorough")
   @DisplayName("a start with a late seed ends with an all-clear, and never speaks of a loss")
   void lateSeed() throws Exception {
     String log = Jvm.run(LateSeed.class);

@@ -45,7 +45,7 @@ class StackSizeTest {
     }
   }
 
-  @Tag("slow")
+  @Tag("thorough")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the JDK does not know the command line")
   @ParameterizedTest
   @CsvSource({"-Xss128m, -Dnone, 1000000", "-Dnone, -Xss128m, 1000000", "-Xss1m, -Dnone, 60000"})

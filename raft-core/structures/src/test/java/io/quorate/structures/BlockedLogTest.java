@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Servers and holders in a process whose log nobody reads. */
-@Tag("slow")
+@Tag("thorough")
 class BlockedLogTest {
   @Test
   void serversGoOnAndHoldersLearnOfEachLoss() throws Exception {

@@ -44,6 +44,7 @@ class LeaseSimulationTest {
   private LeaseWorkload.Scope scope = LeaseWorkload.Scope.EVERYTHING;
 
   @Test
+  @Tag("thorough")
   void allOraclesHold() {
     List<String> failures = plans(FIRST, LAST, feature -> !feature.isAboutLoad())
         .flatMap(plan -> play(plan, Formats.COMMANDS, new Trace()).stream())

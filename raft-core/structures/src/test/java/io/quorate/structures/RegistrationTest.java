@@ -46,6 +46,7 @@ class RegistrationTest {
    * lease.
    */
   @Test
+  @Tag("thorough")
   void randomOutagesAndCutsRemoveAnEntryNeitherEarlyNorLate() {
     for (long seed = Long.getLong("leases.first", 1);
         seed <= Long.getLong("leases.last", 30);

@@ -29,7 +29,7 @@ class CaptureSimulationTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("thorough")
   @DisplayName("no seed fails, and servers send the captures that they keep")
   void allSeeds() {
     long[] seeds = LongStream.iterate(Long.getLong("simulation.first", 1), seed -> seed + 1)

@@ -39,6 +39,7 @@ final class SimulationApiTest {
 
   @Test
   @DisplayName("a correct state machine passes")
+  @Tag("thorough")
   void correct() {
     int seeds = Campaigns.size(3, 10);
     SimulationReport report = of(new SumWorkload(Sum::correct)).seeds(1, seeds).run();

@@ -39,7 +39,7 @@ class SimulationTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("thorough")
   @DisplayName("no seed fails, all histories are checked, and all kinds of faults occur")
   void allSeeds() {
     List<SimulationReport> reports =

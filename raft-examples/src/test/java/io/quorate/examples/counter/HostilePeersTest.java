@@ -47,6 +47,7 @@ class HostilePeersTest {
 
   @Test
   @DisplayName("Raft messages without a proof change nothing")
+  @Tag("thorough")
   void forgedMessages() throws Exception {
     byte[] forged = forged().ofLeaders();
     new Siege(servers)

@@ -26,6 +26,7 @@ class MisbehavingApplicationsTest {
   Path directory;
 
   @TestFactory
+  @Tag("thorough")
   Stream<DynamicTest> surviveMisbehaviour() {
     List<ContractCheck> checks =
         MisbehavingApplications.checks(() -> new RealSurroundings(directory));

@@ -96,6 +96,7 @@ class CheckpointTransferTest {
 
   @Test
   @DisplayName("a follower and a backup get the state, and only snapshot() writes a copy")
+  @Tag("thorough")
   void catchUpAndBackup() throws Exception {
     var leader = lead(builder(new RocksStore(home.resolve("state1")), N1, address)
         .dataDirectory(home.resolve("n1")));

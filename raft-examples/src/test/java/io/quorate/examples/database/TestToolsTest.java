@@ -77,6 +77,7 @@ class TestToolsTest {
   /** {@code -Dseeds=100} runs more, and {@code -Dfirst} sets the first one. */
   @Test
   @DisplayName("RocksDB passes the simulation")
+  @Tag("thorough")
   void simulation() throws ReflectiveOperationException {
     long first = Long.getLong("first", 1);
     SimulationReport report = Simulation.of(new StoreWorkload())

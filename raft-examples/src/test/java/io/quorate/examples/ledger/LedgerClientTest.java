@@ -28,6 +28,7 @@ class LedgerClientTest {
   }
 
   @Test
+  @Tag("thorough")
   void aRetryMovesNoMoneyAndARefusalHasItsReason() throws Exception {
     try (var servers =
         new LedgerProcesses(home, List.of("n1"), System.getProperty("java.class.path"))) {

@@ -79,6 +79,7 @@ class LedgerUpgradeTest {
   }
 
   @Test
+  @Tag("thorough")
   void anOldClientCallsTheLedgerRelease() throws Exception {
     LedgerRelease second = LedgerRelease.second(home);
     servers = new LedgerProcesses(home, List.of("n1"), second.classPath());

@@ -31,6 +31,7 @@ class LeanStartTest {
 
   @Test
   @DisplayName("a start needs no descriptors and no flight recorder, but a later recording works")
+  @Tag("thorough")
   void defersCostlyClasses(@TempDir Path home) throws Exception {
     Jvm.run(
         LeanStartTest.class,

@@ -34,7 +34,7 @@ class KubernetesImageTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("thorough")
   void theTrainingRunEndsAndLeavesNoData(@TempDir Path tls, @TempDir Path temporary)
       throws Exception {
     Certificates certificates = new Certificates();

@@ -27,6 +27,7 @@ class StarvedServerTest {
   private static final NodeId SELF = NodeId.of("n1");
 
   @Test
+  @Tag("thorough")
   void aFirstClientIsServedAndBackupsFailAtOnce(@TempDir Path directory) throws Exception {
     Certificates certificates = new Certificates();
     certificates.issueOperator(directory.resolve("client.p12"), "secret");

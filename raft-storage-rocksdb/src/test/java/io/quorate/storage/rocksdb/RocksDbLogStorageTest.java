@@ -39,7 +39,7 @@ class RocksDbLogStorageTest {
   }
 
   @TestFactory
-  @Tag("slow")
+  @Tag("thorough")
   Stream<DynamicTest> keepsTheContractWithTinyTables() {
     return checks(TestLogs.TINY);
   }

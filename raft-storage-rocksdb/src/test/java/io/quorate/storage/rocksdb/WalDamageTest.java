@@ -72,6 +72,7 @@ class WalDamageTest {
   }
 
   @Test
+  @Tag("thorough")
   void refusesWhicheverByteWasDamaged() throws IOException {
     long size = Files.size(newestWal(directory));
     int step = Boolean.getBoolean("quorate.thorough") ? 1 : 7;

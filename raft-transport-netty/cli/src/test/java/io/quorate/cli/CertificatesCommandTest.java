@@ -73,7 +73,7 @@ class CertificatesCommandTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("thorough")
   @DisabledOnOs(OS.WINDOWS)
   void eachOwnerGetsItsRoleAndCanBeRenewedWhileTheServerRuns() throws Exception {
     assertThat(certificates("n1").code()).isZero();

@@ -52,6 +52,7 @@ class EmptyDiskTest {
   }
 
   @Test
+  @Tag("thorough")
   void saysThatAReplacedServerIsNoMember(@TempDir Path data) throws IOException {
     try (TestServers servers = TestServers.start(data)) {
       servers.node("n1").propose("abc").join();

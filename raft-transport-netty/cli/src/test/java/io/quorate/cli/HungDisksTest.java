@@ -48,6 +48,7 @@ class HungDisksTest {
   }
 
   @Test
+  @Tag("thorough")
   void theMarginGoesFirstAndThenTheService() throws IOException {
     CompletableFuture<Void> repaired = new CompletableFuture<>();
     try {

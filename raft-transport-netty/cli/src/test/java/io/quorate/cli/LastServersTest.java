@@ -47,6 +47,7 @@ class LastServersTest {
 
   @Test
   @DisplayName("a witness that is the only server takes a membership change")
+  @Tag("thorough")
   void onlyWitness() throws IOException {
     NodeId id = NodeId.of("w");
     String address = TestServers.freeAddress();

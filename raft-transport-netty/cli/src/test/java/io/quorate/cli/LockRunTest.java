@@ -204,6 +204,7 @@ class LockRunTest {
   }
 
   @Test
+  @Tag("thorough")
   void anOutageEndsNoProgramWithinTheMinimumTime() throws Exception {
     String script = "cd \"$0\"; : > started; sleep 7; : > done";
     var holder = inThread("--lease=4s", "--hold-at-least=1h", "--", "sh", "-c", script, name);
@@ -217,6 +218,7 @@ class LockRunTest {
   }
 
   @Test
+  @Tag("thorough")
   void anOutageEndsTheProgramBeforeTheMinimumTimeIsOver() throws Exception {
     var holder =
         inThread("--lease=10s", "--hold-at-least=13s", "--", "sh", "-c", STUBBORN_CHILD, name);
@@ -243,6 +245,7 @@ class LockRunTest {
     "TERM, 0, ''",
     "INT , 255, ''"
   })
+  @Tag("thorough")
   void whatAProgramLeavesBehindDependsOnItsEnd(String signal, int code, String survivors)
       throws Exception {
     String script = """
@@ -316,6 +319,7 @@ class LockRunTest {
 
   @ParameterizedTest
   @CsvSource({"cut, 124", "signal, 143"})
+  @Tag("thorough")
   void aChildThatOutlivesTheProgramEndsBeforeTheNextHolderBegins(String fault, int code)
       throws Exception {
     try (ChildProcess tool =

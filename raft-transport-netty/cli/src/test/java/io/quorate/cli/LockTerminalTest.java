@@ -130,6 +130,7 @@ class LockTerminalTest {
   /** The property {@code lock.interrupts} sets the number of jobs, and {@code lock.seed} varies. */
   @Test
   @Timeout(3600)
+  @Tag("thorough")
   void ctrlCAtAnyMomentLeavesNoWorker() throws Exception {
     // A shell's worker ignores SIGINT. The program exits at once, and often before Java reacts.
     String job = """
@@ -165,6 +166,7 @@ class LockTerminalTest {
   /** The job signals all of its group but Java, as if Java's handler had yet to run. */
   @ParameterizedTest
   @ValueSource(strings = {"INT", "TERM", "HUP"})
+  @Tag("thorough")
   void aSignalToTheGroupCountsEvenIfJavaIsLate(String signal) throws Exception {
     String job = """
         trap 'exit 1' $1
@@ -181,6 +183,7 @@ class LockTerminalTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "timeout 100", "setsid"})
+  @Tag("thorough")
   void eachCtrlCReachesTheProgramOnce(String wrapper) throws Exception {
     open(COUNTER, "exec sh tool -- " + wrapper + " sh job");
     String expected = "ready\n";
@@ -215,6 +218,7 @@ class LockTerminalTest {
 
   @ParameterizedTest
   @CsvSource({"'', fg", "timeout 100, fg", "timeout 100, bg; wait %1"})
+  @Tag("thorough")
   void ctrlZSuspendsTheWholeJobUntilItIsResumed(String wrapper, String resume) throws Exception {
     startWritersInAShell("--lease=1h -- " + wrapper);
     for (int i = 1; i <= 2; i++) {
@@ -233,6 +237,7 @@ class LockTerminalTest {
   @ParameterizedTest
   @CsvSource({"PATH, 3, 130", "PATH, 26, 148", "LD_LIBRARY_PATH, 3, 130", "LD_LIBRARY_PATH, 26, 148"
   })
+  @Tag("thorough")
   void aKeyDuringTheStartCounts(String variable, int key, int code) throws Exception {
     pressDuringTheStart(variable, key, code, 2);
   }
@@ -298,6 +303,7 @@ class LockTerminalTest {
 
   /** Both commands get the signal, and the outer one also stops the inner one. */
   @Test
+  @Tag("thorough")
   void aJobUnderTwoLocksIsResumedToo() throws Exception {
     Files.writeString(directory.resolve("inner"), read("tool").replace(directory + "'", "inner'"));
     startWritersInAShell("--lease=1h -- sh inner --lease=1h --");
@@ -311,6 +317,7 @@ class LockTerminalTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "timeout 100"})
+  @Tag("thorough")
   void aSuspendedJobNeverRunsAgainOnceItsLockHasPassedOn(String wrapper) throws Exception {
     startWritersInAShell("--lease=8s -- " + wrapper);
     terminal.send(CTRL_Z);
@@ -324,6 +331,7 @@ class LockTerminalTest {
   }
 
   @Test
+  @Tag("thorough")
   void aResumedJobOutlastsTheLeaseInWhichItWasSuspended() throws Exception {
     startWritersInAShell("--lease=8s -- timeout 100");
     suspend();

@@ -75,6 +75,7 @@ class OneAddressTest {
   }
 
   @Test
+  @Tag("thorough")
   void fetchesSeveralPages(@TempDir Path data) throws IOException {
     try (TestServers servers = TestServers.ofGroups(data, "n1", "n2", "n3");
         TcpProxy tunnel = tunnel(servers)) {

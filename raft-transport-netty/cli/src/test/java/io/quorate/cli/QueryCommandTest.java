@@ -61,6 +61,7 @@ class QueryCommandTest {
   }
 
   @Test
+  @Tag("thorough")
   void theStandardInputIsUtf8InEveryLocale() throws Exception {
     String json = "\uFEFF{\"account\":\"zoë\",\r\n\"divisor\":1,\"@type\":\"Balance\"}\r\n";
 

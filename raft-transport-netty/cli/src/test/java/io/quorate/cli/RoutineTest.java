@@ -31,6 +31,7 @@ class RoutineTest {
 
   @Test
   @DisplayName("a slow replacement shows its progress, is no problem, and can be cancelled")
+  @Tag("thorough")
   void slowReplacement() throws IOException {
     try (TestServers servers = withSlowSnapshots()) {
       servers.start("n4", TestServers.GROUPS, node -> node.seeds(servers.seeds()));
@@ -109,6 +110,7 @@ class RoutineTest {
 
   @Test
   @DisplayName("the identity that status shows selects a cluster that has no group 0")
+  @Tag("thorough")
   void identityOfTheFirstGroup() throws IOException {
     try (TestServers servers = TestServers.startGroups(data)) {
       String identity = servers

@@ -116,6 +116,7 @@ class ServerCacheIT {
   }
 
   @Test
+  @Tag("thorough")
   void aRestartUsesTheCacheUnlessItIsDamagedOrDoesNotFit() throws Exception {
     javaHome = Path.of(System.getProperty("java.home"));
     String usage = help("");
@@ -187,6 +188,7 @@ class ServerCacheIT {
   }
 
   @Test
+  @Tag("thorough")
   void aKilledServerEndsItsTrainingRun() throws Exception {
     Files.createFile(directory.resolve("hold"));
     Path folder = cached("");
@@ -199,6 +201,7 @@ class ServerCacheIT {
   }
 
   @Test
+  @Tag("thorough")
   void aServerReplacesADamagedCacheAndTheRemainsOfAKilledTrainingRun() throws Exception {
     Path cache = Files.writeString(cached("server.aot"), "damaged");
     Path remains = Files.createDirectory(cache.resolveSibling("training"));
@@ -224,6 +227,7 @@ class ServerCacheIT {
   }
 
   @Test
+  @Tag("thorough")
   void aJarThatIsReplacedDuringTheTrainingRunLeavesNoCache() throws Exception {
     Path hold = Files.createFile(directory.resolve("hold"));
     Path folder = cached("");

@@ -165,7 +165,7 @@ class ServerCommandTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("thorough")
   @DisabledOnOs(OS.WINDOWS)
   void aLeaderHandsOverAtSigterm() throws Exception {
     // Without election timers, only a transfer makes the second server begin a term.

@@ -131,6 +131,7 @@ class StateCommandTest {
   }
 
   @Test
+  @Tag("thorough")
   void aClientsCertificateCanQueryButCannotPrintTheState() throws Exception {
     X509Bundle authority = subject("ca").setIsCertificateAuthority(true).buildSelfSigned();
     Path server = issue(authority, "tls", subject("n1").addSanDnsName("n1"));

@@ -142,7 +142,7 @@ class ClientSettingsTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("thorough")
   void aClientWithoutSchedulingWarnsWhenItCampaigns() throws IOException {
     var guard =
         fleet.client(List.of(ClientModeTest.Hourly.class)).getBean(LeaderOnlyPostProcessor.class);

@@ -71,6 +71,7 @@ class ClusterTest {
   }
 
   @Test
+  @Tag("thorough")
   void aShutdownHandsTheLeadershipAndTheScheduleOver() {
     List<ConfigurableApplicationContext> all = new ArrayList<>();
     for (int n = 0; n < 3; n++) {

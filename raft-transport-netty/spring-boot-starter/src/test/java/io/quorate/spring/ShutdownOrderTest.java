@@ -113,6 +113,7 @@ class ShutdownOrderTest {
   @ParameterizedTest
   @MethodSource("beans")
   @SuppressWarnings("LockNotBeforeTry") // The close releases the lock.
+  @Tag("thorough")
   void aStandbyStopsWaitingWhileAHolderGoesOn(List<Class<?>> beans) throws Exception {
     var application = applications.start(beans);
     var executor = application.getBean(AsyncTaskExecutor.class);

@@ -68,6 +68,7 @@ class CollectionSuitesTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("thorough")
   void behavesAsTheClassOfTheJdk(Kind kind) {
     assertThat(Kind.of(kind.type())).as("the shell on this JDK").isEqualTo(kind);
     TestResult result = new TestResult();

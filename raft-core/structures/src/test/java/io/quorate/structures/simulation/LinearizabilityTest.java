@@ -35,6 +35,7 @@ class LinearizabilityTest {
   }
 
   @Test
+  @Tag("thorough")
   void theSpecificationNoticesALeaseThatEndsEarly() {
     UnaryOperator<Command> halfLease = command -> command instanceof Command.Acquire acquire
         ? new Command.Acquire(

@@ -161,6 +161,7 @@ final class ModelCheckerFindsTest {
   @ParameterizedTest
   @DisplayName("the model checker finds the bug and writes a scenario that fails only with the bug")
   @MethodSource("bugs")
+  @Tag("thorough")
   void finds(Bug bug) throws Exception {
     Path scenario = folder.resolve("found.raft");
     try (URLClassLoader mutated = loader(compile(bug))) {

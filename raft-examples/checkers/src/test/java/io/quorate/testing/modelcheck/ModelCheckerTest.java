@@ -29,6 +29,7 @@ final class ModelCheckerTest {
     "reads-learner, 60000",
     "reads-crash, 110000",
   })
+  @Tag("thorough")
   void finishes(String preset, long floor, TestReporter reporter) {
     Result result =
         new ModelChecker(BoundsReader.of(preset)).run(MAX_STATES, (depth, states, more) -> {});

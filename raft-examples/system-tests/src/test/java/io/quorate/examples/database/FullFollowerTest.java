@@ -49,6 +49,7 @@ class FullFollowerTest {
 
   @Test
   @DisplayName("it takes the leader's snapshot only when it also has room to unpack it")
+  @Tag("thorough")
   void waitsForRoomToUnpack() throws Exception {
     Optional<SmallDisk> disk = SmallDisk.mount(home.resolve(FULL.value()), 420 * MIB);
     assumeTrue(disk.isPresent(), "only root can mount a small disk");

@@ -63,6 +63,7 @@ class GrayProcessesTest {
   @Test
   @Timeout(value = 30, unit = TimeUnit.MINUTES)
   @DisplayName("one sick server does not stop the service, and all reports tell what callers get")
+  @Tag("thorough")
   void grayFaults(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
     String chosen =
         System.getProperty("gray.rows", Boolean.getBoolean("quorate.thorough") ? ALL : SAMPLE);

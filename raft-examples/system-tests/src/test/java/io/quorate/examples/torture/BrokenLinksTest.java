@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the addresses that others announce, so each proxy replaces the announced address with that of the
  * proxy for the opposite direction.
  */
-@Tag("slow")
+@Tag("thorough")
 class BrokenLinksTest {
   @Test
   @Timeout(180)

@@ -98,7 +98,7 @@ class ChangingAddressesTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("thorough")
   void followsARolloutAndReturnsToTheNames() throws IOException {
     for (String id : IDS) {
       start(id, "127.0.0.1" + IDS.indexOf(id), IDS);

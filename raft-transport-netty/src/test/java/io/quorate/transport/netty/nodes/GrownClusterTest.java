@@ -161,6 +161,7 @@ class GrownClusterTest {
 
   @Test
   @DisplayName("the seed forms no group again whose members are connected and send nothing")
+  @Tag("thorough")
   void silentMembers() throws IOException {
     growAndLoseSeed(4, Steady.CONFIG);
     // The survivors restart, and do not start the last group.

@@ -156,7 +156,7 @@ class WaitingGroupTest {
   @ParameterizedTest(name = "emptied: {0}")
   @ValueSource(booleans = {false, true})
   @DisplayName("a replacement becomes ready, and a server with the old id still forms the group")
-  @Tag("slow")
+  @Tag("thorough")
   void replacement(boolean isEmptied) throws Exception {
     replaceC();
     if (isEmptied) {
@@ -174,7 +174,7 @@ class WaitingGroupTest {
 
   @Test
   @DisplayName("an emptied server waits for a group that has moved, although its seeds deny it")
-  @Tag("slow")
+  @Tag("thorough")
   void movedGroup() throws Exception {
     NodeId e = NodeId.of("e");
     for (NodeId id : FIRST_SEEDS) {

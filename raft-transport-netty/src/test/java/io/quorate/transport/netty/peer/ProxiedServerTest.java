@@ -275,6 +275,7 @@ class ProxiedServerTest {
 
   @Test
   @DisplayName("a link leaves a proxy that stalls after each handshake, and returns later")
+  @Tag("thorough")
   void leavesStallingProxy() throws Exception {
     NettyTransport a = startWithWrongMtu(ownAddress);
     used.clear();

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * An application that is deployed twice in one JVM. The JVM is a new one, because many leaks only
  * hit the application that is the first to use a class.
  */
-@Tag("slow")
+@Tag("thorough")
 class RedeploymentTest {
   @ParameterizedTest
   @EnumSource

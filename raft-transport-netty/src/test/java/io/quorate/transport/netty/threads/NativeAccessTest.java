@@ -35,6 +35,7 @@ class NativeAccessTest {
     "MODULE_PATH, ALL-UNNAMED, io.netty.common",
     "MODULE_PATH, io.netty.common, "
   })
+  @Tag("thorough")
   void usesEpollOnlyWithNativeAccess(
       Place place, String allowed, String missing, @TempDir Path directory) throws Exception {
     Authority authority = new Authority();

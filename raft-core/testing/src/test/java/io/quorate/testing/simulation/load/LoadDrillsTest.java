@@ -34,6 +34,7 @@ class LoadDrillsTest {
 
   @Test
   @DisplayName("24 overloaded groups stay ready, keep their leaders, and serve most that they can")
+  @Tag("thorough")
   void lastingOverload() {
     OverloadDrill drill = overload(24, 100, 80);
 
@@ -52,6 +53,7 @@ class LoadDrillsTest {
 
   @Test
   @DisplayName("300 groups that wait longer than maxApplyStall for a turn do not count as hung")
+  @Tag("thorough")
   void manyGroups() {
     OverloadDrill drill = overload(300, 150, 30);
 
@@ -60,6 +62,7 @@ class LoadDrillsTest {
 
   @Test
   @DisplayName("groups whose turns are seconds apart refuse in time, and serve most that they can")
+  @Tag("thorough")
   void rareTurns() {
     OverloadDrill drill = overload(60, 400, 100);
 
@@ -68,6 +71,7 @@ class LoadDrillsTest {
 
   @Test
   @DisplayName("the only slow server hands its busy groups over, and the others stay ready")
+  @Tag("thorough")
   void oneSlowServer() {
     int groups = 60;
     CrowdedCluster cluster = overload(groups, 0, 0).start();
