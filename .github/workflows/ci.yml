@@ -21,7 +21,7 @@ jobs:
         # A scheduled run, or one that is started by hand, has the passes of ".ci/run nightly".
         pass: >-
           ${{ fromJSON((github.event_name == 'push' || github.event_name == 'pull_request')
-          && '["tests", "lint", "site", "slow", "guards", "spring", "benchmark", "browser", "coverage", "samples"]'
+          && '["tests", "lint", "site", "guards", "spring", "benchmark", "browser", "coverage", "samples", "slow"]'
           || '["campaigns", "thorough", "fleet"]') }}
     steps:
       - uses: actions/checkout@v7
