@@ -4,8 +4,6 @@ package io.quorate.core;
 import io.quorate.core.Role.Follower;
 import io.quorate.core.api.Effect;
 import io.quorate.core.log.ProtocolViolation;
-import io.quorate.message.AdminRequest;
-import io.quorate.message.AdminResponse;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.AppendEntriesResponse.Refused;
@@ -17,16 +15,11 @@ import io.quorate.message.InstallSnapshotResponse;
 import io.quorate.message.Message;
 import io.quorate.message.PreVote;
 import io.quorate.message.PreVoteResponse;
-import io.quorate.message.Propose;
-import io.quorate.message.ProposeResponse;
 import io.quorate.message.ReadIndex;
 import io.quorate.message.ReadIndexResponse;
 import io.quorate.message.RequestVote;
 import io.quorate.message.RequestVoteResponse;
 import io.quorate.message.SeedReport;
-import io.quorate.message.ServerHeartbeat;
-import io.quorate.message.SnapshotChunk;
-import io.quorate.message.SnapshotChunkResponse;
 import io.quorate.message.TimeoutNow;
 import io.quorate.message.extension.BacklogMessage;
 import io.quorate.message.extension.PatienceMessage;
@@ -215,21 +208,11 @@ record Receiving(
       case CopyEntries request -> relaySource.onCopyEntries(request);
       case CopiedEntries answer -> appending.onCopiedEntries(answer);
       case TimeoutNow request -> election.onTimeoutNow(request);
-      case ExtensionMessage signal when WaitMessage.isReplacement(signal) -> {}
-      // Pre-votes and the reports of seeds are handled whatever their term is. The driver keeps the
-      // other messages, and assembles the chunks of a snapshot.
-      case PreVote _,
-          PreVoteResponse _,
-          SeedReport _,
-          SnapshotChunk _,
-          SnapshotChunkResponse _,
-          Propose _,
-          ProposeResponse _,
-          AdminRequest _,
-          AdminResponse _,
-          ServerHeartbeat _,
-          ExtensionMessage _ ->
-        throw new IllegalArgumentException("no part of the core handles " + message);
+      case ExtensionMessage _ -> {
+        // Only the notice of a replacement comes here, and its term was all that it had to tell.
+      }
+      // The driver keeps the other messages. It assembles the chunks of a snapshot, for example.
+      default -> throw new IllegalArgumentException("no part of the core handles " + message);
     }
   }
 
