@@ -39,7 +39,7 @@ public final class Console {
   public static final Path OPERATOR = Path.of(TLS, "operator");
 
   /** Pause between two commands of a writer, which leaves CPU for the starting processes. */
-  public static final Duration PAUSE = Duration.ofMillis(20);
+  public static final Duration PAUSE = Duration.ofMillis(60);
 
   /** The operations of a process. */
   public interface Operations {
