@@ -19,8 +19,11 @@ final class Shortage {
 
   private static final StackWalker STACK = StackWalker.getInstance();
 
-  /** Has a value while the thread is in this class, which allocates too. */
-  private static final ThreadLocal<Boolean> IS_INSIDE = new ThreadLocal<>();
+  /**
+   * Has a value while the thread is in this class, which allocates too. The value is of no other
+   * class, because to load that class would allocate before the value is set.
+   */
+  private static final ThreadLocal<Shortage> IS_INSIDE = new ThreadLocal<>();
 
   private final Set<List<String>> tried;
 
@@ -38,7 +41,7 @@ final class Shortage {
   void threaten(Predicate<Thread> threads) {
     AllocationHook.listener = () -> {
       if (IS_INSIDE.get() == null) {
-        IS_INSIDE.set(true);
+        IS_INSIDE.set(this);
         try {
           if (threads.test(Thread.currentThread()) && fails()) {
             throw new OutOfMemoryError("on purpose");
