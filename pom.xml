@@ -66,8 +66,9 @@
     <protoc.version>3.25.0</protoc.version>
     <!-- Programs that keep their state in RocksDB share this version, and earlier releases must open its files. -->
     <rocksdb.version>11.14.0</rocksdb.version>
-    <!-- Replicas must run the same SQL alike, so run ReleaseTwinTest at full size, and name each update in the changelog. -->
-    <sqlite.version>3.55.0.0</sqlite.version>
+    <!-- Replicas must run the same SQL alike, so run ReleaseTwinTest at full size, and name each update in the changelog.
+         It rejects 3.55, with which a command can store other values after ANALYZE, and ALTER TABLE has other results. -->
+    <sqlite.version>3.53.4.0</sqlite.version>
     <!-- It writes a stored format, so the starter's frozen JSON must pass with each update. -->
     <jackson.version>2.23.1</jackson.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>

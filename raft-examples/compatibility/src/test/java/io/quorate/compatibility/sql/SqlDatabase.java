@@ -30,9 +30,6 @@ import org.jspecify.annotations.Nullable;
 final class SqlDatabase extends SqliteStateMachine<String, String> {
   private static final Pattern PARAMETER = Pattern.compile("\\?\\[([^]]*)]");
 
-  /** The driver of preview 10 gives this an empty result set in place of an update count. */
-  private static final Pattern ADDS_CHECK = Pattern.compile("ALTER TABLE \\w+ ADD \\w+ CHECK .*");
-
   /** Opens a database with the secret of its log, which is empty under the rules of preview 9. */
   SqlDatabase(Path directory, Bytes secret) throws IOException {
     super(directory);
@@ -46,10 +43,7 @@ final class SqlDatabase extends SqliteStateMachine<String, String> {
       boolean catches = statement.startsWith("try ");
       String[] words = statement.substring(catches ? "try ".length() : 0).split(" ", 2);
       try {
-        String result = String.valueOf(run(db, words[0], words[1]));
-        boolean isIgnored =
-            ADDS_CHECK.matcher(words[1]).matches() && result.matches("(\\d+ )?\\[]");
-        results.add(isIgnored ? "no rows" : result);
+        results.add(run(db, words[0], words[1]));
       } catch (SQLException e) {
         if (!catches) {
           throw e;
