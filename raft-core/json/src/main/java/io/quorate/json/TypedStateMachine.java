@@ -19,6 +19,7 @@ import io.quorate.runtime.hook.LostEvent;
 import io.quorate.runtime.hook.Rules;
 import io.quorate.runtime.hook.StateMachineHooks;
 import io.quorate.runtime.hook.StateSize;
+import io.quorate.runtime.hook.StrictChecks;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
@@ -57,6 +58,7 @@ public final class TypedStateMachine<S> extends StateMachineHooks
    */
   private static final int MAX_TIMER_EFFORT = 100_000;
 
+  private final StrictChecks strict = strictChecks(this);
   private final TypedService<S> service;
   private final StoredState<S> stored;
   private final StateReaders<S> readers;
@@ -237,6 +239,7 @@ public final class TypedStateMachine<S> extends StateMachineHooks
       throw new AssertionError(
           "a TypedStateMachine must be the state machine of its node, and no other one may wrap it");
     }
+    strict.beginAttempt();
     boolean needsResult = !ignoresNextResult;
     ignoresNextResult = false;
     TypedCommand<S, ?> command = entry.command();
@@ -353,6 +356,7 @@ public final class TypedStateMachine<S> extends StateMachineHooks
   public void onTime(Instant now) {
     long effort = 0;
     while (true) {
+      strict.beginAttempt();
       tracked.begin();
       service.settings.onTime.accept(state(), events.contextAt(now));
       tracked.close();

@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
  * not be public in an exported type.
  */
 public abstract class StateMachineHooks extends MeasuredState {
+  private final StrictChecks strictChecks = new StrictChecks();
+
   /**
    * Creates the base of a state machine, which has the current rules until it is told otherwise.
    */
@@ -90,6 +92,11 @@ public abstract class StateMachineHooks extends MeasuredState {
   /** Freezes the state for a digest, or returns null if only {@code digest()} can read it. */
   protected @Nullable FrozenDigest digestLater() {
     return null;
+  }
+
+  /** Returns the strict checks of a state machine. Those of an application's one never fail. */
+  public static StrictChecks strictChecks(Object machine) {
+    return machine instanceof StateMachineHooks hooks ? hooks.strictChecks : new StrictChecks();
   }
 
   /** Calls {@link #digestLater()} if a state machine has it. */
