@@ -62,7 +62,7 @@ final class MessageDecoder {
     return switch (MessageType.ofCode(in.getByte())) {
       case PRE_VOTE -> new PreVote(log, from, to, term, id());
       case PRE_VOTE_RESPONSE ->
-        new PreVoteResponse(log, from, to, term, in.getBoolean(), in.getLong(), count());
+        new PreVoteResponse(log, from, to, term, in.getBoolean(), in.getLong(), count(), count());
       case REQUEST_VOTE -> new RequestVote(log, from, to, term, id(), in.getBoolean());
       case REQUEST_VOTE_RESPONSE ->
         new RequestVoteResponse(log, from, to, term, in.getBoolean(), in.getLong(), count());

@@ -37,7 +37,8 @@ record MessageEncoder(WireWriter out) {
         type(MessageType.PRE_VOTE_RESPONSE)
             .putBoolean(response.granted())
             .putLong(response.diskId())
-            .putLong(response.removedAt());
+            .putLong(response.removedAt())
+            .putLong(response.unconfirmedNanos());
       case RequestVote request ->
         type(MessageType.REQUEST_VOTE).putEntryId(request.last()).putBoolean(request.transfer());
       case RequestVoteResponse response ->

@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param electionTimers whether a server starts elections by itself
  * @param electsByTurns whether the first election after a leader goes by turns ({@code Succession})
  * @param waitsForSlowVotes whether slow disks extend an election ({@code ElectionTimeoutExtension})
+ * @param restartWait longest time after its start for which this server's log counts as unconfirmed
+ *     ({@code RestartWait})
  * @param leaseShare part of the followers' promises that a leader relies on for lease reads. It is
  *     below 1 because clocks have different speeds, and 0 without lease reads.
  * @param maxWriteStall time after which a leader steps down if a write is not complete
@@ -71,6 +73,7 @@ public record CoreOptions(
     boolean electionTimers,
     boolean electsByTurns,
     boolean waitsForSlowVotes,
+    long restartWait,
     double leaseShare,
     long maxWriteStall,
     long maxApplyStall,
@@ -156,6 +159,7 @@ public record CoreOptions(
     public boolean electionTimers = true;
     public boolean electsByTurns = true;
     public boolean waitsForSlowVotes = true;
+    public long restartWait;
     public double leaseShare;
     public long maxWriteStall;
     public long maxApplyStall;
@@ -189,6 +193,7 @@ public record CoreOptions(
       electionTimers = options.electionTimers;
       electsByTurns = options.electsByTurns;
       waitsForSlowVotes = options.waitsForSlowVotes;
+      restartWait = options.restartWait;
       leaseShare = options.leaseShare;
       maxWriteStall = options.maxWriteStall;
       maxApplyStall = options.maxApplyStall;
@@ -222,6 +227,7 @@ public record CoreOptions(
           electionTimers,
           electsByTurns,
           waitsForSlowVotes,
+          restartWait,
           leaseShare,
           maxWriteStall,
           maxApplyStall,
