@@ -190,10 +190,7 @@ final class EffectHandler<C, R> {
         observer.on(new NodeEvent.RoleChanged(changed.role(), changed.term(), changed.leader()));
         logIdentity(); // After a restart, no effect tells the secret.
       }
-      case Effect.Stopped stopped -> {
-        fail(stopped.reason());
-        parts.apply.logFailure();
-      }
+      case Effect.Stopped stopped -> fail(stopped.reason());
     }
   }
 

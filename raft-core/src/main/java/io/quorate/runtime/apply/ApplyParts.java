@@ -284,9 +284,4 @@ public final class ApplyParts<C, R> implements AutomaticEntries.Needs {
   public BlockedThreadLog blockedThreadLog() {
     return applier.blockedThreadLog();
   }
-
-  /** Logs the exception of a command that has no outcome here, because the node stops. */
-  public void logFailure() {
-    applier.logFailure();
-  }
 }

@@ -238,7 +238,6 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
       if (now - blockedQueue.overdueAt() < 0) {
         return blockedQueue.overdueAt();
       }
-      logFailure();
       // The wait may take for ever: a server that was removed never learns the outcome.
       capture.failRequests("the outcome of a failed command is open");
       return Long.MAX_VALUE;
@@ -250,11 +249,6 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
     gate.guard(capture).captureIfDue(now);
     return Math.min(
         nextLook, Math.min(capture.deadline(now), gate.guard(parts.digests).onTime(now)));
-  }
-
-  /** Logs the exception of the command whose outcome is open, once. Any thread may call this. */
-  void logFailure() {
-    blockedQueue.logFailure();
   }
 
   /** A snapshot of an unchecked state could replace the entries that the earlier release needs. */

@@ -11,7 +11,6 @@ import io.quorate.text.Failures;
 import io.quorate.text.SafeLogger;
 import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +40,7 @@ final class BlockedApplyQueue<C, R> {
 
   private static final SafeLogger LOG = SafeLogger.limited(ApplyWorker.class);
 
-  /** Time without an outcome after which an exception is more than a refused command. */
+  /** Time without an outcome after which requests for a snapshot fail. */
   private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private final String name;
@@ -51,10 +50,7 @@ final class BlockedApplyQueue<C, R> {
   private boolean isStateWrong;
   private @Nullable Restore<?, ?> heldBack;
 
-  /** The failed command until its exception is in the program's log, or it counts as failed. */
-  private final AtomicReference<@Nullable Failed<C, R>> unlogged = new AtomicReference<>();
-
-  /** Time from which on the present wait is logged, and fails requests for a snapshot. */
+  /** Time from which on the present wait fails requests for a snapshot. */
   private long overdueAt;
 
   BlockedApplyQueue(String name, Workers workers) {
@@ -112,14 +108,16 @@ final class BlockedApplyQueue<C, R> {
 
   void onCommandFailed(Failed<C, R> command) {
     failed = command;
-    unlogged.set(command);
     overdueAt = workers.nanoTime() + TIMEOUT_NANOS;
+    Failures.log(
+        LOG,
+        name + ": the state machine has failed on entry " + command.entry().index(),
+        command.failure);
   }
 
   /** Notes that the failed command counts as failed everywhere. */
   void onDecided() {
     failed = null;
-    unlogged.set(null);
   }
 
   void onStateWrong() {
@@ -138,7 +136,6 @@ final class BlockedApplyQueue<C, R> {
         failed.batch.proposals().addFirst(failed.proposal);
       }
       fail(failed.batch);
-      logFailure();
     }
     for (ApplierTask task : tasks) {
       if (task instanceof Entries<?, ?> batch) {
@@ -155,16 +152,5 @@ final class BlockedApplyQueue<C, R> {
 
   private static void fail(Entries<?, ?> batch) {
     batch.proposals().forEach(proposal -> proposal.fail(PendingProposal.hiddenBySnapshot()));
-  }
-
-  /** Logs the exception of the command whose outcome is open, once. Any thread may call this. */
-  void logFailure() {
-    Failed<C, R> command = unlogged.getAndSet(null);
-    if (command != null) {
-      Failures.log(
-          LOG,
-          name + ": the state machine has failed on entry " + command.entry().index(),
-          command.failure);
-    }
   }
 }

@@ -255,15 +255,27 @@ class DisputedCommandsTest {
   }
 
   @Test
-  @DisplayName("a server that stops for an exception logs it, but a refused command logs nothing")
-  void logsWhenItStops() {
+  @DisplayName(
+      "a failed command is in the log once for each server that ran it, and not in a replay")
+  void logsFailedCommand() {
     cluster.servers().forEach(server -> cluster.stateMachine(server).unknownCommand = 7);
-    assertThat(logOf(() -> {
-          assertThatThrownBy(() -> cluster.propose(7L)).isInstanceOf(CommandFailedException.class);
-          cluster.advance(Duration.ofSeconds(10));
-        }))
-        .isEmpty();
+    List<String> lines = logOf(() -> {
+      assertThatThrownBy(() -> cluster.propose(7L)).isInstanceOf(CommandFailedException.class);
+      cluster.advance(Duration.ofSeconds(10));
+    });
 
+    assertThat(lines)
+        .hasSize((int) cluster.servers().stream()
+            .filter(server -> cluster.stateMachine(server).hasThrown)
+            .count())
+        .allMatch(line -> line.contains("connection refused"))
+        .anyMatch(line -> line.startsWith("ERROR " + leader));
+    assertThat(logOf(() -> valueAfterRestart(leader))).isEmpty();
+  }
+
+  @Test
+  @DisplayName("a server that stops for an exception logs it")
+  void logsWhenItStops() {
     cluster.stateMachine(follower).isDown = true;
     assertThat(logOf(() -> {
           cluster.propose(1L);
@@ -278,11 +290,13 @@ class DisputedCommandsTest {
   @DisplayName("a server that waits long for an outcome logs its exception once")
   void logsWhileItWaits() {
     cluster.stateMachine(follower).isDown = true;
-    cluster.propose(1L);
-    cluster.runUntil(() -> cluster.stateMachine(follower).hasThrown);
-    cluster.isolate(follower);
 
-    assertThat(logOf(() -> cluster.advance(Duration.ofSeconds(30))))
+    assertThat(logOf(() -> {
+          cluster.propose(1L);
+          cluster.runUntil(() -> cluster.stateMachine(follower).hasThrown);
+          cluster.isolate(follower);
+          cluster.advance(Duration.ofSeconds(30));
+        }))
         .singleElement()
         .asString()
         .contains("ERROR " + follower, "connection refused");
