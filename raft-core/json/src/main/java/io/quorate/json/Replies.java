@@ -61,13 +61,10 @@ final class Replies {
     }
   }
 
-  /**
-   * Encodes all that the caller can read, because the rules of preview 9 cannot take a command
-   * back.
-   */
+  /** Encodes a result under the rules of preview 9, which accept most changes by JSON. */
   @SuppressWarnings("NullAway")
-  Bytes encodeReadable(@Nullable Object result) throws IOException {
-    return Bytes.wrap(json.writeReadable(result));
+  Bytes encodeAsPreview9(@Nullable Object result) throws IOException {
+    return Bytes.wrap(json.writeAsPreview9(result));
   }
 
   static boolean isRefusal(Bytes reply) {

@@ -293,7 +293,7 @@ public final class TypedStateMachine<S> extends StateMachineHooks
     }
     tracked.close();
     try {
-      return replies.encodeReadable(result);
+      return replies.encodeAsPreview9(result);
     } catch (IOException | RuntimeException | StackOverflowError e) {
       FormatLog.onLostResult(command.getClass(), e);
       return Replies.LOST;

@@ -21,7 +21,6 @@ import com.fasterxml.jackson.databind.type.MapType;
 import io.quorate.json.format.mapper.TrackedInstances;
 import io.quorate.json.store.Kind;
 import io.quorate.json.store.Store;
-import io.quorate.runtime.hook.Rules;
 import java.io.IOException;
 import java.util.AbstractCollection;
 import java.util.AbstractMap;
@@ -98,8 +97,7 @@ final class PiecewiseRestore {
     }
 
     static JsonDeserializer<?> of(JsonDeserializer<?> reader, JavaType type) {
-      boolean isTracked =
-          Kind.of(TrackedInstances.classFor(type.getRawClass(), Rules.CURRENT)) != null;
+      boolean isTracked = Kind.of(TrackedInstances.classFor(type.getRawClass())) != null;
       return isTracked ? new Emptying(reader, type) : reader;
     }
 

@@ -219,19 +219,18 @@ public final class StoredJson<T> {
         .compare(StateImage.inTransit(declared, value), StateImage.inTransit(declared, copy)));
   }
 
-  /**
-   * Returns the JSON of a result under the rules of preview 9, which has delivered all that its
-   * caller can read.
-   */
-  public byte[] writeReadable(T value) throws IOException {
+  /** Returns the JSON of a result as preview 9 has delivered it; see {@link LostMembers}. */
+  public byte[] writeAsPreview9(T value) throws IOException {
     byte[] json = sorting.writeValueAsBytes(value);
     if (!isExact(value)) {
+      T copy;
       try {
-        var _ = read(json);
-      } catch (UnrecognizedPropertyException _) {
-        // The field of a subclass would be lost, but that of a getter does no harm.
-        return encode(value, skipping);
+        copy = read(skipping, json);
+      } catch (IOException _) {
+        return json; // Nothing is lost in silence, because the caller fails alike.
       }
+      LostMembers.refuse(
+          StateImage.inTransit(declared, value), StateImage.inTransit(declared, copy));
     }
     return json;
   }
@@ -261,11 +260,11 @@ public final class StoredJson<T> {
   /**
    * Decodes like the codec, without keeping the text in memory.
    *
-   * @param rules the rules of a typed state, whose collections are tracked, or null for plain ones
+   * @param rules the rules of a typed state, or null. Only the current ones track collections.
    * @throws IOException only if the stream fails
    */
   public T decode(InputStream json, @Nullable Rules rules) throws IOException {
-    return decode(json, rules == null ? reader : reader.withAttribute(Rules.class, rules));
+    return decode(json, rules == Rules.CURRENT ? reader.withAttribute(Rules.class, rules) : reader);
   }
 
   T decode(InputStream json, PiecewiseRestore pieces) throws IOException {

@@ -14,7 +14,6 @@ import io.quorate.json.store.Kind;
 import io.quorate.json.store.Owner;
 import io.quorate.json.store.Store;
 import io.quorate.json.store.Tracked;
-import io.quorate.runtime.hook.Rules;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -30,9 +29,9 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes values part of the state: it replaces their collections by tracked ones. Under the current
- * rules, a stored collection also gets the class and the order that a restore would give it, and a
- * shared value gets a copy in each further place.
+ * Makes values part of the state: it replaces their collections by tracked ones. A stored
+ * collection also gets the class and the order that a restore would give it, and a shared value
+ * gets a copy in each further place.
  *
  * <p>A new object is stored as a copy, because it may come from the settings or a static field. It
  * keeps its identity if an index may refer to it. A record is built anew, and every reference to it
@@ -77,8 +76,8 @@ final class Adoption {
     journal = places.journal;
   }
 
-  private boolean converts(Place place) {
-    return place.isStored() && journal.rules == Rules.CURRENT;
+  private static boolean converts(Place place) {
+    return place.isStored();
   }
 
   /** Adopts the values of the transient fields that the stored values have had. */
@@ -234,7 +233,7 @@ final class Adoption {
         ? restored
         : CollectionBehaviour.hasAccessOrder(collection)
             ? Object.class
-            : TrackedInstances.classFor(own, Rules.CURRENT);
+            : TrackedInstances.classFor(own);
   }
 
   private @Nullable Object convert(Form form, Object collection, int depth) {

@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.quorate.json.JsonSharing;
 import io.quorate.json.store.Store;
-import io.quorate.runtime.hook.Rules;
 import java.util.IdentityHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +35,7 @@ final class Commit {
   void adopt() {
     if (!changes.additions.isEmpty()) {
       Pins pins = new Pins(places, journal::isOld);
-      if (journal.rules == Rules.PREVIEW_9 || places.hasTransients()) {
+      if (places.hasTransients()) {
         changes.additions.forEach(each -> pins.scan(each.place(), each.value(), 0));
       }
       Adoption adoption = new Adoption(places, pins, check.references);

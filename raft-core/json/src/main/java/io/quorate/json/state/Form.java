@@ -11,7 +11,6 @@ import io.quorate.json.format.Layout;
 import io.quorate.json.format.NewValues;
 import io.quorate.json.store.Owner;
 import io.quorate.json.store.Store;
-import io.quorate.runtime.hook.Rules;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.util.Arrays;
@@ -228,9 +227,7 @@ final class Form implements Owner {
   @Override
   public @Nullable Map<?, ?> sorted(Map<?, ?> table) {
     try {
-      return place.isStored() && place.places.journal.rules == Rules.CURRENT
-          ? (Map<?, ?>) NewValues.sorted(place.type(), table)
-          : null;
+      return place.isStored() ? (Map<?, ?>) NewValues.sorted(place.type(), table) : null;
     } catch (IOException noJson) {
       return null;
     }

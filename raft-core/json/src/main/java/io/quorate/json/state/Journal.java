@@ -6,7 +6,6 @@ import static java.util.Objects.requireNonNull;
 import io.quorate.json.format.CollectionUnwrapper;
 import io.quorate.json.store.Store;
 import io.quorate.json.store.Tracked;
-import io.quorate.runtime.hook.Rules;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.ConcurrentModificationException;
@@ -62,8 +61,6 @@ final class Journal {
   record ExposedKey(Store store, Object key, int index) {}
 
   private final Places places;
-
-  Rules rules = Rules.CURRENT;
 
   /** The frozen states that are open. Any thread may remove one. */
   final List<Frozen<?>> frozen = new CopyOnWriteArrayList<>();

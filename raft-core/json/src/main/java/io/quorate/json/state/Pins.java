@@ -6,7 +6,6 @@ import io.quorate.json.format.CollectionUnwrapper;
 import io.quorate.json.format.JdkValues;
 import io.quorate.json.format.mapper.Mappers;
 import io.quorate.json.store.Store;
-import io.quorate.runtime.hook.Rules;
 import java.util.AbstractList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -40,17 +39,12 @@ final class Pins {
 
   /** Returns whether a collection in this place must stay. */
   boolean contains(Place place, Object collection) {
-    return (hasView && !isConverted(place)) || (!pinned.isEmpty() && pinned.contains(collection));
+    return (hasView && !place.isStored()) || (!pinned.isEmpty() && pinned.contains(collection));
   }
 
   /** Returns whether anything but the stored state may refer to a new object. */
   boolean mayBeIndexed(Object value) {
     return places.hasNestedTransients || places.hasForeignHolders || indexed.contains(value);
-  }
-
-  /** Returns whether a view in this place is refused or replaced by a copy. */
-  private boolean isConverted(Place place) {
-    return place.isStored() && places.journal.rules == Rules.CURRENT;
   }
 
   /** Looks for views in a new value, at any depth. */
@@ -71,7 +65,7 @@ final class Pins {
       return;
     } else if (form.isWrapper || isViewOfPlain(value)) {
       Object inner = form.isWrapper ? CollectionUnwrapper.unwrap(value).collection() : value;
-      if (!isConverted(place)) {
+      if (!place.isStored()) {
         pinned.add(inner);
         hasView |= isViewOfPlain(inner);
       }

@@ -97,10 +97,7 @@ public final class StateReaders<S> {
    */
   private boolean isStreamed() {
     Places places = tracked.places;
-    return places.journal.rules == Rules.CURRENT
-        && places.canFreeze
-        && places.canCopy
-        && tracked.faults == checkedFaults;
+    return places.canFreeze && places.canCopy && tracked.faults == checkedFaults;
   }
 
   /** Captures a state under the old rules, and also checks its restore under the current ones. */
@@ -125,7 +122,7 @@ public final class StateReaders<S> {
       return streamed.capture(tracked.freeze());
     }
     long faults = tracked.faults;
-    StateMachine.Capture capture = whole.capture(tracked.get(), tracked.places.journal.rules);
+    StateMachine.Capture capture = whole.capture(tracked.get(), tracked.rules);
     return out -> {
       capture.writeTo(out);
       checkedFaults = faults;

@@ -32,6 +32,12 @@ public final class TrackedState<S> {
   private Mirrors mirrors = new Mirrors();
   private S state;
 
+  /**
+   * The rules of preview 9 are those of plain Java, so the state then has the JDK's own
+   * collections. Nothing reports their changes, and so each call saves the whole state.
+   */
+  Rules rules = Rules.CURRENT;
+
   /** Number of timers so far that have stored what a command may not. */
   long faults;
 
@@ -75,7 +81,7 @@ public final class TrackedState<S> {
    */
   public boolean load(S restored, Rules rules, ToLongFunction<S> digest) {
     drop();
-    journal.rules = rules;
+    this.rules = rules;
     // What the setup takes from the state must be the tracked collections already.
     state = restored;
     adoptAll((plain, tracked) -> true);
@@ -93,6 +99,10 @@ public final class TrackedState<S> {
   @SuppressWarnings("unchecked")
   private boolean adoptAll(BiPredicate<Object, Object> onTransientField) {
     places.outsiders.addCommon(twin, state);
+    if (rules == Rules.PREVIEW_9) {
+      places.canFreeze = false;
+      return false;
+    }
     Pins pins = new Pins(places, _ -> false);
     pins.scan(places.root, state, 0);
     Adoption adoption = new Adoption(places, pins, null);
@@ -144,9 +154,13 @@ public final class TrackedState<S> {
   /** Ends a call that cannot fail: a timer, or a command under the rules of preview 9. */
   public void keep() {
     journal.close();
+    if (rules == Rules.PREVIEW_9) {
+      end();
+      return;
+    }
     try {
       Commit commit = new Commit(places, state, sharing);
-      if (journal.rules == Rules.CURRENT && commit.fault() != null) {
+      if (commit.fault() != null) {
         faults++;
       }
       commit.adopt();
@@ -181,7 +195,7 @@ public final class TrackedState<S> {
   public void endQuery() {
     journal.close();
     mirrors.update(journal.written);
-    if (!journal.saved.isEmpty() && places.hasTransients()) {
+    if (rules == Rules.CURRENT && !journal.saved.isEmpty() && places.hasTransients()) {
       trackNewCaches(journal.saved.get(0));
     }
     journal.rollBack(/* keepsTransients= */ true);

@@ -21,8 +21,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A store around a hash table of the JDK, which logs its changes. The rules of preview 9 need the
- * order of that very table, and a {@code ConcurrentHashMap} has views that no subclass can replace.
+ * A store around a hash table of the JDK, which logs its changes. A transient field needs the order
+ * of that very table, and a {@code ConcurrentHashMap} has views that no subclass can replace.
  */
 @SuppressWarnings({"unchecked", "ReferenceEquality"})
 final class TableStore extends Store {

@@ -36,11 +36,8 @@ public final class TrackedInstances implements ValueInstantiators {
     };
   }
 
-  /** Returns the class that a stored collection has under these rules. */
-  public static Class<?> classFor(Class<?> type, Rules rules) {
-    if (rules == Rules.PREVIEW_9) {
-      return type;
-    }
+  /** Returns the class that a stored collection has in a tracked state. */
+  public static Class<?> classFor(Class<?> type) {
     return type == HashMap.class
         ? LinkedHashMap.class
         : type == HashSet.class ? LinkedHashSet.class : type;
@@ -73,10 +70,10 @@ public final class TrackedInstances implements ValueInstantiators {
 
     @Override
     public Object createUsingDefault(DeserializationContext context) throws IOException {
-      if (!(context.getAttribute(Rules.class) instanceof Rules rules)) {
+      if (context.getAttribute(Rules.class) == null) {
         return super.createUsingDefault(context);
       }
-      Class<?> stored = classFor(type, rules);
+      Class<?> stored = classFor(type);
       Kind kind = Kind.of(stored);
       if (kind != null) {
         return Store.empty(kind).newShell();
