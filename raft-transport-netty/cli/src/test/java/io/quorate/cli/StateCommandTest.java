@@ -122,7 +122,8 @@ class StateCommandTest {
       Steady.close(nodes.subList(1, 3));
       nodes.get(0).stepDown();
       Await.until(nodes, () -> nodes.get(0).status().leader() == null);
-      Run alone = run("state", "--json");
+      assertFails(run("state", "--timeout", "1s"), "add --from SERVER");
+      Run alone = run("state", "--json", "--from", "n1");
       assertThat(alone.out()).isEqualTo(healthy.out());
       assertThat(alone.err()).contains("without a quorum");
     } finally {

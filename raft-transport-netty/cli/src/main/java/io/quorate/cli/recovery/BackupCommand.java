@@ -120,7 +120,8 @@ public final class BackupCommand extends ClusterCommand {
 
   @Override
   public int run(RaftClient<Bytes, Bytes> client) throws IOException, InterruptedException {
-    OnlineBackup online = new OnlineBackup(server, !allowsNoQuorum, timeout());
+    OnlineBackup online =
+        new OnlineBackup(server, !allowsNoQuorum, "--without-quorum for a backup", timeout());
     Overview overview = allGroups.among(client);
     if (overview == null) {
       BackupWriter.requireNew(file());

@@ -24,9 +24,11 @@ import org.jspecify.annotations.Nullable;
  * The download of a snapshot from a running group.
  *
  * @param server server that takes the snapshot, or null if the client chooses one
+ * @param wayOut what the user can add to the command if there is no quorum
  * @param timeout longest wait for an election
  */
-record OnlineBackup(@Nullable NodeId server, boolean requiresQuorum, Duration timeout) {
+record OnlineBackup(
+    @Nullable NodeId server, boolean requiresQuorum, String wayOut, Duration timeout) {
   /** A step before a backup that no quorum confirms. */
   interface Note {
     void write() throws IOException;
@@ -48,8 +50,8 @@ record OnlineBackup(@Nullable NodeId server, boolean requiresQuorum, Duration ti
       } catch (CompletionException e) {
         if (e.getCause() instanceof RaftException && !hasLeader(reports) && !mayElect(reports)) {
           throw new IllegalStateException(
-              "no quorum of the voters answers, so none can confirm the backup. Run \"quorate"
-                  + " status\", or add --without-quorum for a backup that may lack writes",
+              "no quorum of the voters answers, so none can confirm the state. Run \"quorate"
+                  + " status\", or add " + wayOut + " that may lack writes",
               e);
         }
         // The quorum may have been lost just now.

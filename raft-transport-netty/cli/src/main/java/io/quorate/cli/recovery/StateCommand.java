@@ -40,7 +40,7 @@ public final class StateCommand extends ClusterCommand {
   @Option(
       names = "--from",
       paramLabel = "SERVER",
-      description = "Id of the server, which may be marked as diverged.")
+      description = "Id of the server, which may be marked as diverged, or lack a quorum.")
   private @Nullable NodeId server;
 
   @Override
@@ -73,7 +73,8 @@ public final class StateCommand extends ClusterCommand {
     List.of(directory, copy).forEach(path -> path.toFile().deleteOnExit());
     PartialBackupCleanup drafts = PartialBackupCleanup.deleteAtExit(copy);
     try (drafts) {
-      Backup backup = new OnlineBackup(server, /* requiresQuorum= */ false, timeout())
+      Backup backup = new OnlineBackup(
+              server, /* requiresQuorum= */ server == null, "--from SERVER for a state", timeout())
           .download(client, reports, copy, () -> output.warn("this is" + BackupCommand.NO_QUORUM));
       client.close(); // A pager must not keep a connection that is reserved for operators.
       return print(copy, backup);
