@@ -143,7 +143,7 @@ public final class SnapshotPolicy {
         + ", chunkBytes=" + values.chunkBytes
         + ", maxBytesPerSecond=" + values.maxBytesPerSecond
         + ", designated=" + values.designated
-        + ", joinBySnapshot=" + joinBySnapshot().orElse(true)
+        + ", joinBySnapshot=" + joinBySnapshot().map(String::valueOf).orElse("default")
         + "]";
   }
 
@@ -274,16 +274,16 @@ public final class SnapshotPolicy {
     }
 
     /**
-     * Sets whether a new member with a {@link DurableStateMachine} begins with a snapshot although
-     * the leader still has the whole log. Default: true. The leader's setting decides, so use the
-     * same on all servers.
+     * Sets whether a new member begins with the leader's snapshot although the leader still has the
+     * whole log. The member then runs no older command, but its {@linkplain RaftNode#changes change
+     * feed} begins after the snapshot. Default: true, unless the policy keeps the whole log. The
+     * leader's setting decides, so use the same on all servers.
      *
-     * <p>The snapshot includes rows that no command has written, but the member's
-     * {@linkplain RaftNode#changes change feed} begins after it. With false, the member replays the
-     * log, and so has the whole feed. <b>Choose false only if every row comes from a command</b>,
-     * because the member would silently lack all others.
-     *
-     * <p>If the policy keeps the whole log, a node warns at its start until you set either value.
+     * <p>A leader without a snapshot sends the log, but takes a snapshot of a
+     * {@link DurableStateMachine}, which may have rows that no command has written. <b>For a
+     * database, choose false only if every row comes from a command</b>, because the member would
+     * silently lack all others. Its default is always true, and if the policy keeps the whole log,
+     * a node warns at its start until you set either value.
      */
     public Builder joinBySnapshot(boolean value) {
       joinBySnapshot = value;

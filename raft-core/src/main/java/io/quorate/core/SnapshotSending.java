@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *   its state contains a command that counts as failed      repair
  *   it is a witness, and cannot take snapshots itself       sendToWitness
  *   entries that it cannot apply fill its disk              replaceLog
- *   it joins a group in a database with an empty log        needsFirst
+ *   it joins the group with an empty log                    needsFirst
  * </pre>
  *
  * <p>Only the first reason is in the paper. {@link #flush} checks the others, in this order.
@@ -51,9 +51,10 @@ record SnapshotSending(NodeState state) {
   }
 
   /**
-   * Returns whether a follower must begin with a snapshot although the log is complete. A database
-   * may have had rows before the first entry, and a replica that only replays the log would lack
-   * them without anybody noticing.
+   * Returns whether a follower must begin with a snapshot although the log is complete. The
+   * application may have deleted code that only old entries need. And a database may have had rows
+   * before the first entry, which a replay would silently lack, so only a database is copied for
+   * this purpose.
    *
    * <p>The members that formed the group get the log. So does a voter while no entry is known to be
    * committed, because the leader may need that voter before it has a state to copy.
@@ -63,6 +64,10 @@ record SnapshotSending(NodeState state) {
         || follower.nextIndex() > 1
         || state.log.base().index() > 0
         || follower.snapshot.isWaived()) {
+      return false;
+    }
+    if (!state.options.copiesForNewMembers()
+        && (snapshotToSend() == null || state.digestStatus.isDivergedAndNotChosen())) {
       return false;
     }
     ClusterConfiguration first = state.log.configurationAt(0);

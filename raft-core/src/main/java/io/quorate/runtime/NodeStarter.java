@@ -4,6 +4,7 @@ package io.quorate.runtime;
 import io.quorate.DurableStateMachine;
 import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
+import io.quorate.SnapshotPolicy;
 import io.quorate.client.BuiltInMachine;
 import io.quorate.core.api.CoreOptions;
 import io.quorate.model.Bytes;
@@ -132,8 +133,11 @@ public final class NodeStarter {
           settings.config().digestVersion());
       CoreOptions coreOptions = options.with(changed -> {
         changed.witness = settings.isWitness();
-        changed.joinsBySnapshot = settings.stateMachine() instanceof DurableStateMachine
-            && settings.config().snapshots().joinBySnapshot().orElse(true);
+        SnapshotPolicy policy = settings.config().snapshots();
+        changed.copiesForNewMembers = settings.stateMachine() instanceof DurableStateMachine;
+        changed.joinsBySnapshot = policy
+            .joinBySnapshot()
+            .orElse(changed.copiesForNewMembers || !FirstSnapshots.keepsWholeLog(policy));
         // An application sets automaticVersion for its own releases, not for those of the library.
         if (settings.stateMachine() instanceof BuiltInMachine builtIn) {
           changed.raiseVersion = false;

@@ -27,7 +27,9 @@ import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;
 import io.quorate.model.LogId;
 import io.quorate.model.MembershipChange;
+import io.quorate.model.NodeId;
 import io.quorate.model.RecoveredLog;
+import io.quorate.model.StateDigest;
 import io.quorate.model.internal.DiskOrigin;
 import java.util.List;
 import java.util.TreeMap;
@@ -36,10 +38,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A leader with a database and a complete log, and a member whose log is empty. */
+/** A leader with a complete log, and a member whose log is empty. */
 class FirstSnapshotTest {
-  private static final CoreOptions OPTIONS =
+  private static final CoreOptions IN_MEMORY =
       Server.options().with(options -> options.joinsBySnapshot = true);
+  private static final CoreOptions OPTIONS =
+      IN_MEMORY.with(options -> options.copiesForNewMembers = true);
 
   private Server server = new Server(OPTIONS, RecoveredLog.bootstrap(voters(A, B))).becomeLeader();
   private long session = 2;
@@ -103,6 +107,43 @@ class FirstSnapshotTest {
 
     answer(new Accepted(1));
     assertThat(entriesForC(server.flush())).containsExactly(2L);
+  }
+
+  @Test
+  @DisplayName("without a database, the leader takes no snapshot for a new member")
+  void logWithoutSnapshot() {
+    server = new Server(IN_MEMORY, RecoveredLog.bootstrap(voters(A, B))).becomeLeader();
+    assertThat(entriesForC(add(MembershipChange.NONE.addLearner(C)))).containsExactly(1L, 2L);
+    server.step(new Input.Applied(2));
+    assertThat(only(Effect.SnapshotNeeded.class, heartbeat())).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @DisplayName("without a database, a new member gets the leader's snapshot unless that is wrong")
+  void existingSnapshot(boolean isDiverged) {
+    server = new Server(IN_MEMORY, RecoveredLog.bootstrap(voters(A, B, C))).becomeLeader();
+    server.receiveAccepted(B, 1);
+    server.settle();
+    server.step(new Input.Applied(1));
+    server.step(new Input.SnapshotCreated(requireNonNull(server.core.snapshotAt(1))));
+    server.step(new Input.Digested(new StateDigest(1, isDiverged ? 8 : 7)));
+    for (NodeId follower : List.of(B, C)) {
+      server.receiveReport(
+          follower,
+          1,
+          new ReportBuilder().lastApplied(1).digest(new StateDigest(1, 7)).build());
+    }
+    server.settle();
+    assertThat(server.core.isDivergedAndNotChosen()).isEqualTo(isDiverged);
+
+    disk = DiskOrigin.JOIN.diskId(8);
+    answer(new Accepted(0));
+    session++;
+    server.flush();
+    List<Effect> effects = refuse();
+    assertThat(entriesForC(effects).contains(1L)).isEqualTo(isDiverged);
+    assertThat(only(Effect.SendSnapshot.class, effects)).hasSize(isDiverged ? 0 : 1);
   }
 
   @Test

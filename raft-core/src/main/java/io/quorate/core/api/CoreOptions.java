@@ -53,7 +53,8 @@ import org.jspecify.annotations.Nullable;
  * @param relayFrom member that relays committed entries to this server while it has no vote, or
  *     null if the leader sends them
  * @param witness whether this server has no state machine ({@code Witnesses})
- * @param joinsBySnapshot whether a member that joins with an empty log gets a snapshot, because the
+ * @param joinsBySnapshot whether a member that joins with an empty log gets the leader's snapshot
+ * @param copiesForNewMembers whether the leader takes that snapshot if it has none, because the
  *     state may have data from before the first entry
  * @param maxListedFailures number of left-out commands above which the hard state abbreviates them
  *     ({@code FailedCommandList})
@@ -88,6 +89,7 @@ public record CoreOptions(
     @Nullable NodeId relayFrom,
     boolean witness,
     boolean joinsBySnapshot,
+    boolean copiesForNewMembers,
     int maxListedFailures) {
   public CoreOptions {
     if (heartbeatInterval <= 0 || heartbeatInterval >= electionTimeout) {
@@ -174,6 +176,7 @@ public record CoreOptions(
     public @Nullable NodeId relayFrom;
     public boolean witness;
     public boolean joinsBySnapshot;
+    public boolean copiesForNewMembers;
     public int maxListedFailures = 32;
 
     private Draft() {}
@@ -208,6 +211,7 @@ public record CoreOptions(
       relayFrom = options.relayFrom;
       witness = options.witness;
       joinsBySnapshot = options.joinsBySnapshot;
+      copiesForNewMembers = options.copiesForNewMembers;
       maxListedFailures = options.maxListedFailures;
     }
 
@@ -242,6 +246,7 @@ public record CoreOptions(
           relayFrom,
           witness,
           joinsBySnapshot,
+          copiesForNewMembers,
           maxListedFailures);
     }
   }

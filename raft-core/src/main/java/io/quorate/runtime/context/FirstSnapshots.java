@@ -52,10 +52,14 @@ public final class FirstSnapshots {
   }
 
   static boolean needsChoice(SnapshotPolicy policy) {
+    return keepsWholeLog(policy) && policy.joinBySnapshot().isEmpty();
+  }
+
+  /** Returns whether a policy never compacts the log by itself. */
+  public static boolean keepsWholeLog(SnapshotPolicy policy) {
     boolean isOnDemand =
         policy.everyEntries() == 0 && policy.everyBytes() == 0 && policy.every().isZero();
-    boolean keepsWholeLog = isOnDemand || policy.trailingEntries() >= Integer.MAX_VALUE;
-    return keepsWholeLog && policy.joinBySnapshot().isEmpty();
+    return isOnDemand || policy.trailingEntries() >= Integer.MAX_VALUE;
   }
 
   /** Returns the time between two attempts. Failures within that time count as one. */
@@ -115,8 +119,8 @@ public final class FirstSnapshots {
   public void waive(NodeId follower, String reason) {
     failures.remove(follower);
     LOG.warn(
-        "{} joins {} without a snapshot, because {}. It lacks all data that the database had"
-            + " before the first command; see docs/use/databases.md",
+        "{} joins {} without a snapshot, because {}. It replays the whole log, and lacks all data"
+            + " that a database had before the first command; see docs/use/databases.md",
         follower,
         coreHandle.id(),
         reason);
