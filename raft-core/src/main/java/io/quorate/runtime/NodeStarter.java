@@ -123,6 +123,9 @@ public final class NodeStarter {
       if (settings.startMode() instanceof StartMode.Seeds given) {
         server.resources().transport().seeds(given.addresses());
       }
+      if (shared.workers instanceof ThreadWorkers) {
+        StateMachineHooks.useNode(settings.stateMachine(), null);
+      }
       RestoredState restored = new StoredState(
               shared.resources, shared.log, shared.workers, shared.results, settings)
           .load(random, server::checkNewGroup);
@@ -159,15 +162,15 @@ public final class NodeStarter {
           timeouts);
       NodeRuntime<C, R> runtime = new NodeRuntime<>(server, parts, observer);
       RaftNodeImpl<C, R> node = new RaftNodeImpl<>(runtime, settings.application());
+      if (shared.workers instanceof ThreadWorkers) {
+        StateMachineHooks.useNode(settings.stateMachine(), node);
+      }
       server.clients().serve(node.served());
       try {
         runtime.start();
       } catch (Throwable e) {
         runtime.close();
         throw e;
-      }
-      if (shared.workers instanceof ThreadWorkers) {
-        StateMachineHooks.useNode(settings.stateMachine(), node);
       }
       if (shared.resources.transport() instanceof StartObserver fixture) {
         fixture.onNodeStarted(node, settings);

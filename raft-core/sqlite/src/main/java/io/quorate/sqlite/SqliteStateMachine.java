@@ -12,12 +12,10 @@ import io.quorate.StateDirectory;
 import io.quorate.StatePosition;
 import io.quorate.TimedStateMachine;
 import io.quorate.backup.Backup;
-import io.quorate.concurrent.Waits;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.runtime.hook.Rules;
 import io.quorate.runtime.hook.StateMachineHooks;
-import io.quorate.runtime.worker.RunningQuery;
 import io.quorate.runtime.worker.WorkerThread;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,7 +23,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,9 +87,9 @@ public abstract class SqliteStateMachine<C, R> extends StateMachineHooks
   private final transient ReadGate gate = new ReadGate();
   private final transient SchemaStack stack = new SchemaStack();
   private final transient ReaderPool readers;
+  private final transient ReadBarrier barrier;
   private transient volatile CommandRunner runner;
   private transient volatile @Nullable Thread applying;
-  private transient volatile @Nullable RaftNode<?, ?> node;
   private transient Bytes secret = Bytes.EMPTY;
 
   /** Null in a test that calls this machine directly, which then has the current rules. */
@@ -123,6 +121,7 @@ public abstract class SqliteStateMachine<C, R> extends StateMachineHooks
       Sqlite.closeAfter(e, files);
       throw e;
     }
+    barrier = new ReadBarrier(runner.position());
   }
 
   /**
@@ -142,6 +141,7 @@ public abstract class SqliteStateMachine<C, R> extends StateMachineHooks
   public final R apply(Entry<C> entry) {
     requireOwnNode();
     boolean hasCurrentRules = rules != Rules.PREVIEW_9;
+    barrier.onDriven();
     applying = Thread.currentThread();
     try {
       return runner.run(
@@ -182,9 +182,8 @@ public abstract class SqliteStateMachine<C, R> extends StateMachineHooks
 
   /**
    * Runs a query in a read-only transaction on this server's database, beside commands and other
-   * reads. It first waits for a linearizable read of the node. Within a read, query or watch of a
-   * node it has their consistency instead, and in a callback on a thread of the server, which must
-   * not wait, it sees what this server has applied.
+   * reads. It first waits for a linearizable read of the node. Within a read, query or watch of
+   * that node it has their consistency instead.
    *
    * <p>Here, SQL uses the machine's clock and random numbers, and {@code setQueryTimeout} limits
    * the time that SQLite spends on a query.
@@ -195,7 +194,8 @@ public abstract class SqliteStateMachine<C, R> extends StateMachineHooks
    * for 30 s.
    *
    * @throws RaftException if the read of the node fails, as without a quorum
-   * @throws IllegalStateException with an {@code SQLException} as its cause, or within a command
+   * @throws IllegalStateException with an {@code SQLException} as its cause, within a command,
+   *     before the node has started, or on a thread of Quorate that must not wait, as in a callback
    */
   public <T extends @Nullable Object> T read(Read<T> query) {
     // This method is not final, so that a proxy of Spring passes the call on to its target.
@@ -203,22 +203,11 @@ public abstract class SqliteStateMachine<C, R> extends StateMachineHooks
       throw new IllegalStateException(
           "a command must read through its own connection, because read() sees another state on each server");
     }
-    awaitAcknowledgedCommands();
+    barrier.await();
     try {
       return readers.read(query);
     } catch (SQLException e) {
       throw Sqlite.unchecked(e);
-    }
-  }
-
-  private void awaitAcknowledgedCommands() {
-    RaftNode<?, ?> started = node;
-    if (started != null && !WorkerThread.isCurrent() && !RunningQuery.isCurrent()) {
-      try {
-        Waits.join(started.read(() -> true));
-      } catch (CompletionException e) {
-        throw e.getCause() instanceof RaftException cause ? RaftException.forCaller(cause) : e;
-      }
     }
   }
 
@@ -242,6 +231,7 @@ public abstract class SqliteStateMachine<C, R> extends StateMachineHooks
 
   @Override
   protected final void useRules(Rules next) {
+    barrier.onDriven();
     rules = next;
   }
 
@@ -251,8 +241,14 @@ public abstract class SqliteStateMachine<C, R> extends StateMachineHooks
   }
 
   @Override
-  protected final void useNode(RaftNode<?, ?> started) {
-    node = started;
+  protected final void useNode(@Nullable RaftNode<?, ?> started) {
+    requireNoProxy();
+    barrier.useNode(started);
+  }
+
+  @Override
+  protected final <T> Supplier<T> asOwnQuery(Supplier<T> query) {
+    return barrier.asOwnQuery(query);
   }
 
   /** Returns true only after a fault of the database. */
@@ -269,12 +265,16 @@ public abstract class SqliteStateMachine<C, R> extends StateMachineHooks
 
   @Override
   public final StatePosition position() {
+    requireNoProxy();
+    return runner.position();
+  }
+
+  private void requireNoProxy() {
     if (runner == null) {
       throw new IllegalStateException(getClass().getName()
           + " is a proxy, which has no database. Give the node its target, for example from"
           + " Spring's AopProxyUtils.getSingletonTarget");
     }
-    return runner.position();
   }
 
   @Override

@@ -8,6 +8,8 @@ import io.quorate.RaftNode;
 import io.quorate.fixtures.Frozen;
 import io.quorate.memory.MemoryNetwork;
 import io.quorate.model.NodeId;
+import io.quorate.runtime.hook.Rules;
+import io.quorate.runtime.hook.StateMachineHooks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,6 +60,7 @@ class FrozenReplayTest {
   void aDatabaseCatchesUpWithItsLog(Path archive, @TempDir Path home) throws IOException {
     Frozen.unzip(archive, home);
     Scripts db = new Scripts(home.resolve("state"));
+    StateMachineHooks.useRules(db, Rules.CURRENT); // Allows reads without a node.
     assertThat(db.query("SELECT count(*) FROM item")).isEqualTo("300");
     assertThat(content(db)).isNotEqualTo(Files.readAllLines(home.resolve("content.txt")));
     assertReplays(db, home);

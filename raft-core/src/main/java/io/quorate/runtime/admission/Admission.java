@@ -272,9 +272,14 @@ public final class Admission<C, R> {
     if (!budget.take(PendingRead.WEIGHT)) {
       return RequestFuture.failed(budget.refusal(PendingRead.WEIGHT));
     }
-    PendingRead<T> read = new PendingRead<>(query, executor, consistency, budget, now, deadline);
+    PendingRead<T> read =
+        new PendingRead<>(asOwn(query), executor, consistency, budget, now, deadline);
     markIfRemote(read);
     return leaseReads.take(read) ? read.future() : submit(read);
+  }
+
+  <T> Supplier<T> asOwn(Supplier<T> query) {
+    return StateMachineHooks.asOwnQuery(application.stateMachine(), query);
   }
 
   /** Reads even if the state is marked as diverged. */

@@ -54,7 +54,8 @@ public final class WatchAdmission {
     long deadline = Admission.deadline(now, timeout);
     PendingWatch<T> watch;
     try {
-      watch = Watches.create(condition, ofWatches, admission.budget(), now, deadline);
+      watch =
+          Watches.create(admission.asOwn(condition), ofWatches, admission.budget(), now, deadline);
     } catch (OverloadedException e) {
       return RequestFuture.failed(e);
     }

@@ -4,6 +4,7 @@ package io.quorate.runtime.hook;
 import io.quorate.RaftNode;
 import io.quorate.StateMachine;
 import io.quorate.model.Bytes;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,8 +41,16 @@ public abstract class StateMachineHooks extends MeasuredState {
    */
   protected void useSecret(Bytes secret) {}
 
-  /** Takes the node that has started, unless it runs in virtual time, where nobody may wait. */
-  protected void useNode(RaftNode<?, ?> node) {}
+  /**
+   * Takes null before a node restores the state, and then that node. There is no call in virtual
+   * time, where nobody may wait.
+   */
+  protected void useNode(@Nullable RaftNode<?, ?> node) {}
+
+  /** Returns what the node runs for a query or for the condition of a watch. */
+  protected <T> Supplier<T> asOwnQuery(Supplier<T> query) {
+    return query;
+  }
 
   /**
    * Throws an {@code IllegalArgumentException} if a new command needs a later version than the
@@ -131,10 +140,15 @@ public abstract class StateMachineHooks extends MeasuredState {
   }
 
   /** Calls {@link #useNode(RaftNode)} if a state machine has it. */
-  public static void useNode(Object machine, RaftNode<?, ?> node) {
+  public static void useNode(Object machine, @Nullable RaftNode<?, ?> node) {
     if (machine instanceof StateMachineHooks hooks) {
       hooks.useNode(node);
     }
+  }
+
+  /** Calls {@link #asOwnQuery(Supplier)} if a state machine has it. */
+  public static <T> Supplier<T> asOwnQuery(Object machine, Supplier<T> query) {
+    return machine instanceof StateMachineHooks hooks ? hooks.asOwnQuery(query) : query;
   }
 
   /** Calls {@link #useRules(Rules)} if a state machine has it. */

@@ -29,11 +29,6 @@ public final class RunningQuery {
     }
   }
 
-  /** Returns whether the calling thread runs a query. */
-  public static boolean isCurrent() {
-    return CURRENT.get() != null;
-  }
-
   /**
    * Returns the condition of {@link #run} for the calling thread. It never holds outside a query.
    */
