@@ -149,7 +149,12 @@ groups:
         expr: raft_findings{kind="upgrade-unfinished"} > 0
         for: 10m
         labels: {severity: warning}
-        annotations: {summary: "{{ $labels.job }}, {{ $labels.node }}: commands still follow the rules of preview 9: rehearse, and then run quorate finish-upgrade"}
+        annotations: {summary: "{{ $labels.job }}, {{ $labels.node }}: commands still follow the rules of preview 9: see the reason in quorate status"}
+      - alert: QuorateZonesDiffer
+        expr: raft_findings{kind="zones-differ"} > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.job }}, {{ $labels.node }}: the servers' time zones differ, so a SQL command fails if it reads a time without a Calendar"}
       - alert: QuorateStateDiffers
         expr: raft_findings{kind="state-differs"} > 0
         labels: {severity: critical}

@@ -35,6 +35,7 @@ tests:
       - {series: 'raft_findings{job="event-lost", kind="event-lost"}', values: 1x20}
       - {series: 'raft_findings{job="incompatible", kind="incompatible"}', values: 1x20}
       - {series: 'raft_findings{job="upgrade-unfinished", kind="upgrade-unfinished"}', values: 1x20}
+      - {series: 'raft_findings{job="zones-differ", kind="zones-differ"}', values: 1x20}
       - {series: 'raft_findings{job="state-differs", kind="state-differs"}', values: 1x20}
       - {series: 'raft_findings{job="stopped", kind="stopped"}', values: 1x20}
       - {series: 'raft_findings{job="removed", kind="removed"}', values: 1x20}
@@ -73,6 +74,7 @@ tests:
           - {labels: '{job="event-lost", alertname="QuorateEventLost"}', value: 1}
           - {labels: '{job="incompatible", alertname="QuorateIncompatible"}', value: 1}
           - {labels: '{job="upgrade-unfinished", alertname="QuorateUpgradeUnfinished"}', value: 1}
+          - {labels: '{job="zones-differ", alertname="QuorateZonesDiffer"}', value: 1}
           - {labels: '{job="state-differs", alertname="QuorateStateDiffers"}', value: 1}
           - {labels: '{job="stopped", alertname="QuorateStopped"}', value: 1}
           - {labels: '{job="removed", alertname="QuorateRemoved"}', value: 1}

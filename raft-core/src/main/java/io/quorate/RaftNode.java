@@ -395,22 +395,6 @@ public interface RaftNode<C, R> extends AutoCloseable {
   }
 
   /**
-   * Finishes this group's upgrade from preview 9, so that typed commands become transactions.
-   * <b>The group cannot return to the old rules.</b> Commands wait while the leader's state
-   * replaces that of every server. The call does nothing if the group has nothing to finish.
-   *
-   * <p>Guide: {@code docs/operate/upgrades.md}.
-   *
-   * @return completes when the leader has the new rules. It fails like {@link #change}. The leader
-   *     refuses if a state has diverged, or if the state has no snapshot. After an unknown outcome,
-   *     repeat the call.
-   */
-  default CompletableFuture<Void> finishUpgrade() {
-    return RequestFuture.failed(
-        new UnsupportedOperationException("this node cannot finish an upgrade"));
-  }
-
-  /**
    * Takes a snapshot now, and compacts the log.
    *
    * @return completes when the snapshot is on disk. It fails with a

@@ -43,7 +43,7 @@ public record AdminRequest(
   /** Transfers the leadership to this voter, or to the best one if it is null. */
   public record TransferLeadership(@Nullable NodeId target) implements Operation {}
 
-  /** Finishes the upgrade from preview 9. */
+  /** Asks to finish the upgrade from preview 9. Only preview 10 sends this. */
   public record FinishUpgrade() implements Operation {}
 
   /** Tells the leader facts about the sender. The sender looks for them in its configuration. */

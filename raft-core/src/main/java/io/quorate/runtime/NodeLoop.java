@@ -100,7 +100,7 @@ final class NodeLoop<C, R> implements Workers.Handler<LoopTask> {
     next = Math.min(next, parts.catchUp.tick(now));
     next = Math.min(next, parts.service.tick(now));
     next = Math.min(next, parts.leaderServices.tick(now));
-    next = Math.min(next, parts.rules.tick(now));
+    next = Math.min(next, parts.rules.deadline(now));
     if (!parts.rules.holdsCommands()) {
       next = Math.min(next, automaticEntries.deadline(now));
     }

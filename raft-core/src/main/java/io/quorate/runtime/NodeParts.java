@@ -10,6 +10,7 @@ import io.quorate.core.api.CoreOptions;
 import io.quorate.core.api.InitialState;
 import io.quorate.core.api.WaitLimits;
 import io.quorate.model.Announcement;
+import io.quorate.model.Bytes;
 import io.quorate.runtime.admin.AdminRouter;
 import io.quorate.runtime.admin.MemberInfoAnnouncer;
 import io.quorate.runtime.admission.RequestGate;
@@ -31,6 +32,7 @@ import io.quorate.runtime.health.CatchUpRead;
 import io.quorate.runtime.health.LeaderMonitor;
 import io.quorate.runtime.health.NodeHealth;
 import io.quorate.runtime.health.ServiceMonitor;
+import io.quorate.runtime.hook.StateMachineHooks;
 import io.quorate.runtime.hook.StateSize;
 import io.quorate.runtime.metrics.NodeMeters;
 import io.quorate.runtime.multigroup.ElectionPermit;
@@ -48,6 +50,7 @@ import io.quorate.runtime.request.RefusedRequests;
 import io.quorate.runtime.request.RequestTracker;
 import io.quorate.runtime.request.TimeoutCounter;
 import io.quorate.runtime.rules.RulesSwitch;
+import io.quorate.runtime.rules.TimeZones;
 import io.quorate.runtime.service.LeaderServiceRegistry;
 import io.quorate.runtime.snapshot.SnapshotParts;
 import io.quorate.runtime.start.NodeSettings;
@@ -99,7 +102,7 @@ final class NodeParts<C, R> {
       CoreOptions options,
       RestoredState restored,
       StoredDigests stored,
-      RulesSwitch.Start rulesAtStart,
+      Bytes secretOfRules,
       RandomGenerator random) {
     Workers workers = server.workers;
     Transport transport = server.resources.transport();
@@ -165,7 +168,11 @@ final class NodeParts<C, R> {
         digests);
     StateSize.watch(
         stateMachine, () -> server.health.onStateSize(node.group(), StateSize.of(stateMachine)));
-    rules = new RulesSwitch(core, node, apply, rulesAtStart);
+    rules = new RulesSwitch(core, node, apply, secretOfRules);
+    StateMachineHooks.useReplayEnd(
+        stateMachine, restored.start().log().hardState().appliedIndex());
+    StateMachineHooks.useZoneDifference(
+        stateMachine, () -> TimeZones.differenceIn(handle.status().configuration()));
     catchUp = new CatchUpRead(node, leaderMonitor, apply::onCaughtUp);
     TimeoutCounter timeouts = new TimeoutCounter(NodeParts::needsQuorum, server.health.timeouts());
     requests = new RequestTracker(callbacks, workers, timeouts);
@@ -203,7 +210,9 @@ final class NodeParts<C, R> {
         new Announcement(
             transport.address(),
             ClientAddress.addTo(
-                DigestVersion.addTo(settings.attributes(), node.config().digestVersion()),
+                TimeZones.addTo(
+                    DigestVersion.addTo(settings.attributes(), node.config().digestVersion()),
+                    StateMachineHooks.timeZone(stateMachine)),
                 transport.addressForClients()),
             settings.stateMachine().version()),
         digests.replay()::isPending);

@@ -11,10 +11,8 @@ import io.quorate.model.Bytes;
 import io.quorate.model.Member;
 import io.quorate.runtime.apply.RestoredState;
 import io.quorate.runtime.context.FirstSnapshots;
-import io.quorate.runtime.context.NewLog;
 import io.quorate.runtime.digest.StoredDigests;
 import io.quorate.runtime.hook.StateMachineHooks;
-import io.quorate.runtime.rules.RulesSwitch;
 import io.quorate.runtime.start.NodeSettings;
 import io.quorate.runtime.start.RestoreCheck;
 import io.quorate.runtime.start.StartMode;
@@ -158,7 +156,7 @@ public final class NodeStarter {
           coreOptions,
           restored,
           digests,
-          rulesAtStart(shared, settings, random),
+          secretOfRules(settings, random),
           timeouts);
       NodeRuntime<C, R> runtime = new NodeRuntime<>(server, parts, observer);
       RaftNodeImpl<C, R> node = new RaftNodeImpl<>(runtime, settings.application());
@@ -185,13 +183,10 @@ public final class NodeStarter {
     }
   }
 
-  private static RulesSwitch.Start rulesAtStart(
-      ServerParts server, NodeSettings<?, ?> settings, RandomGenerator random) throws IOException {
-    boolean hasRules = StateMachineHooks.hasRules(settings.stateMachine());
-    return new RulesSwitch.Start(
-        hasRules ? LogRules.drawSecret(random) : Bytes.EMPTY,
-        hasRules && NewLog.isIn(server.resources.storage().facts(settings.group())),
-        settings.isWitness());
+  private static Bytes secretOfRules(NodeSettings<?, ?> settings, RandomGenerator random) {
+    return StateMachineHooks.hasRules(settings.stateMachine()) && !settings.isWitness()
+        ? LogRules.drawSecret(random)
+        : Bytes.EMPTY;
   }
 
   /**

@@ -77,6 +77,7 @@ final class RaftNodeImpl<C, R> implements RaftNode<C, R>, WatchCapacity, Inspect
         backups,
         new WatchAdmission(parts.node, ofClients, parts.apply.watches()),
         parts.apply::stateIndex,
+        parts.rules::hasOldRules,
         application.clients());
   }
 
@@ -275,13 +276,6 @@ final class RaftNodeImpl<C, R> implements RaftNode<C, R>, WatchCapacity, Inspect
   public CompletableFuture<Long> decideCommand(long index, CommandDecision decision) {
     return admission.decideCommand(
         index, requireNonNull(decision, "decision") == CommandDecision.FAILED);
-  }
-
-  @Override
-  public CompletableFuture<Void> finishUpgrade() {
-    return admission
-        .submit(PendingReconfiguration.endOfUpgrade(workers.nanoTime()))
-        .thenRun(() -> {});
   }
 
   @Override

@@ -81,7 +81,7 @@ final class TaskHandler<C, R> {
     for (LoopTask due : parts.refused.takeDue(now)) {
       begin(due, reads, now);
     }
-    parts.rules.beforeCommands(now, input -> driver.step(now, input), parts.admin::ended);
+    parts.rules.beforeCommands(now, input -> driver.step(now, input));
     parts.proposals.order().release(parts.core, now, held -> mayBegin(held, now), toPropose);
     if (!toPropose.isEmpty() && (parts.rules.holdsCommands() || hasEarlyCommand(toPropose))) {
       // Their senders try again soon, as they do during a transfer of the leadership.

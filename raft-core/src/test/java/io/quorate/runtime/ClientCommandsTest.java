@@ -71,6 +71,7 @@ class ClientCommandsTest {
         node.backups(),
         node.watches(),
         node.stateIndex(),
+        node.hasOldRules(),
         new ClientAccess<>(Codec.utf8(), Map.of(), Map.of(), false, Map.of())));
   }
 

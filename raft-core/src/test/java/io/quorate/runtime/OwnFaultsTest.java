@@ -60,6 +60,7 @@ class OwnFaultsTest {
         node.backups(),
         node.watches(),
         node.stateIndex(),
+        node.hasOldRules(),
         new ClientAccess<>(Codec.utf8(), Map.of(), Map.of(), false, Map.of())));
     SessionCommand command = new SessionCommand(new SessionId(1, 7), 1, 1, Bytes.utf8("x"));
     List<ClientResponse> answers = new ArrayList<>();

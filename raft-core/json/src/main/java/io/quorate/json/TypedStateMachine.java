@@ -74,6 +74,7 @@ public final class TypedStateMachine<S> extends StateMachineHooks
   /** Whether a node will run this state machine, and has not yet named the rules of its log. */
   private boolean awaitsRules;
 
+  private long replayEnd;
   private boolean hasTakenBack;
   private boolean ignoresNextResult;
 
@@ -193,12 +194,18 @@ public final class TypedStateMachine<S> extends StateMachineHooks
   }
 
   @Override
+  protected void useReplayEnd(long index) {
+    replayEnd = index;
+  }
+
+  @Override
   protected void useHistory(LogHistory history) {
     events.ring.useHistory(history);
   }
 
   @Override
   protected void beforeEntry(long index, int version) {
+    tracked.skipsSaving = rules == Rules.PREVIEW_9 && index <= replayEnd;
     events.beforeEntry(index, version);
   }
 
@@ -302,10 +309,13 @@ public final class TypedStateMachine<S> extends StateMachineHooks
     }
   }
 
-  /** Returns false, because the state is in memory. So even an I/O error fails only its command. */
+  /**
+   * Returns false, because the state is in memory, so that even an I/O error fails only its
+   * command. The exception is a replay under the rules of preview 9 that cannot be rolled back.
+   */
   @Override
   public boolean isFaultOfServer(Exception failure) {
-    return false;
+    return tracked.skipsSaving;
   }
 
   Bytes answer(TypedQuery<S, ?> query) {

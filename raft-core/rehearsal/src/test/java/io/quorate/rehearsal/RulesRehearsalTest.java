@@ -93,7 +93,6 @@ class RulesRehearsalTest {
         .restart()
         .start()) {
       node.campaign();
-      node.finishUpgrade().join();
       node.propose("-5").join();
       node.propose("0").join();
     }

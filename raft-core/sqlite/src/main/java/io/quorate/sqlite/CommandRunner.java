@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteLimits;
 
@@ -106,15 +107,24 @@ final class CommandRunner implements AutoCloseable {
     release = db.prepareStatement("RELEASE command");
   }
 
-  /** Runs a command. After an exception, the command is undone or this runner is broken. */
+  /**
+   * Runs a command. After an exception, the command is undone or this runner is broken.
+   *
+   * @param zoneCheck runs when the command has read a time in the JVM's time zone
+   */
   <R> R run(
-      Entry<?> entry, boolean hasCurrentRules, Bytes secret, SqliteStateMachine.Read<R> command)
+      Entry<?> entry,
+      boolean hasCurrentRules,
+      Bytes secret,
+      ErrorLatch.Step zoneCheck,
+      SqliteStateMachine.Read<R> command)
       throws SQLException {
     log.beginBatch();
     errors.beginCommand();
     schema.beginCommand(hasCurrentRules);
     orBreak(() -> begin(entry, secret));
-    GuardedConnection guard = new GuardedConnection(db, statements, errors, schema::execute);
+    GuardedConnection guard =
+        new GuardedConnection(db, statements, errors, new Checks(schema, zoneCheck));
     R result;
     try {
       try (guard) {
@@ -134,6 +144,20 @@ final class CommandRunner implements AutoCloseable {
     orBreak(this::end);
     digest = rows.chainedTo(digest);
     return result;
+  }
+
+  private record Checks(Schema schema, ErrorLatch.Step zoneCheck)
+      implements GuardedConnection.Interceptor {
+    @Override
+    public @Nullable Object execute(SqlStatement sql, GuardedConnection.Call call)
+        throws SQLException {
+      return schema.execute(sql, call);
+    }
+
+    @Override
+    public void onTimeInDefaultZone() throws SQLException {
+      zoneCheck.run();
+    }
   }
 
   private void orBreak(ErrorLatch.Step task) throws SQLException {

@@ -12,8 +12,11 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.temporal.Temporal;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Calendar;
+import java.util.Date;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -51,6 +54,9 @@ final class GuardedConnection implements AutoCloseable {
   interface Interceptor {
     @Nullable
     Object execute(SqlStatement sql, Call call) throws SQLException;
+
+    /** Checks a time that the driver has converted in the JVM's time zone. */
+    default void onTimeInDefaultZone() throws SQLException {}
 
     /** Returns the timer for one execution and its rows. No timeout may decide a command. */
     default Timer timer(int timeoutSeconds) {
@@ -164,7 +170,12 @@ final class GuardedConnection implements AutoCloseable {
       } else if (target instanceof DatabaseMetaData && method.getReturnType() == ResultSet.class) {
         return stack.runOnAll(() -> forward(method, arguments));
       }
-      return forward(method, arguments);
+      Object result = forward(method, arguments);
+      if ((result instanceof Date || result instanceof Temporal)
+          && !(arguments[arguments.length - 1] instanceof Calendar)) {
+        interceptor.onTimeInDefaultZone();
+      }
+      return result;
     }
 
     final @Nullable Object forward(Method method, Object... arguments) throws SQLException {

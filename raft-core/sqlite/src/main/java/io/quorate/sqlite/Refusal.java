@@ -25,6 +25,13 @@ final class Refusal extends SQLException {
             + Table.SEQUENCE_LIMIT + ", or a table WITHOUT ROWID");
   }
 
+  static Refusal ofTimeWithoutCalendar(String zones) {
+    return new Refusal(
+        "reading a time without a Calendar",
+        "the time zones of the servers differ: " + zones + ". Give all servers the same zone, pass"
+            + " a Calendar, or use getLong or getString");
+  }
+
   static Refusal ofTimeZone() {
     return new Refusal(
         "the modifier 'localtime' or 'utc'",

@@ -16,6 +16,7 @@ import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.runtime.hook.Rules;
 import io.quorate.runtime.hook.StateMachineHooks;
+import io.quorate.runtime.hook.StrictChecks;
 import io.quorate.runtime.worker.WorkerThread;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,6 +24,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.time.ZoneId;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -91,6 +93,8 @@ public abstract class SqliteStateMachine<C, R> extends StateMachineHooks
   private transient volatile CommandRunner runner;
   private transient volatile @Nullable Thread applying;
   private transient Bytes secret = Bytes.EMPTY;
+  private final transient String zone = ZoneId.systemDefault().getId();
+  private transient Supplier<@Nullable String> zoneDifference = () -> null;
 
   /** Null in a test that calls this machine directly, which then has the current rules. */
   private transient @Nullable Rules rules;
@@ -143,9 +147,14 @@ public abstract class SqliteStateMachine<C, R> extends StateMachineHooks
     boolean hasCurrentRules = rules != Rules.PREVIEW_9;
     barrier.onDriven();
     applying = Thread.currentThread();
+    strictChecks(this).beginAttempt();
     try {
       return runner.run(
-          entry, hasCurrentRules, hasCurrentRules ? secret : Bytes.EMPTY, db -> apply(db, entry));
+          entry,
+          hasCurrentRules,
+          hasCurrentRules ? secret : Bytes.EMPTY,
+          this::requireEqualZones,
+          db -> apply(db, entry));
     } catch (SQLException | RuntimeException e) {
       SQLException violation = ErrorLatch.violationIn(e);
       if (violation != null && !runner.isBroken() && !(hasCurrentRules && runner.wasMigration())) {
@@ -154,6 +163,14 @@ public abstract class SqliteStateMachine<C, R> extends StateMachineHooks
       throw Sqlite.unchecked(e);
     } finally {
       applying = null;
+    }
+  }
+
+  private void requireEqualZones() throws SQLException {
+    StrictChecks checks = strictChecks(this);
+    String zones = checks.isOn() ? zoneDifference.get() : null;
+    if (zones != null) {
+      throw checks.fail(Refusal.ofTimeWithoutCalendar(zones));
     }
   }
 
@@ -233,6 +250,16 @@ public abstract class SqliteStateMachine<C, R> extends StateMachineHooks
   protected final void useRules(Rules next) {
     barrier.onDriven();
     rules = next;
+  }
+
+  @Override
+  protected final String timeZone() {
+    return zone;
+  }
+
+  @Override
+  protected final void useZoneDifference(Supplier<@Nullable String> difference) {
+    zoneDifference = difference;
   }
 
   @Override

@@ -67,12 +67,9 @@ class OnServersTest {
   }
 
   @Test
-  void anOldDatabaseKeepsItsNumbersUntilTheUpgradeIsFinished() throws Exception {
+  void anOldDatabaseHasUnpredictableNumbersFromItsFirstNewCommand() throws Exception {
     Frozen.unzip(Path.of("src/test/resources/formats/preview-7/replay.zip"), home);
     try (var node = FrozenReplayTest.start(new Scripts(home.resolve("state")), home)) {
-      Applied<String> old = node.propose(TOKEN).join();
-      assertThat(guess(old)).isEqualTo(old.result());
-      node.finishUpgrade().join();
       assertUnpredictable(node.propose(TOKEN).join());
       node.snapshot().join();
     }

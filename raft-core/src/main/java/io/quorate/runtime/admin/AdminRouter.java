@@ -13,7 +13,6 @@ import io.quorate.core.api.Input;
 import io.quorate.core.api.WireSentinels;
 import io.quorate.message.AdminRequest;
 import io.quorate.message.AdminRequest.ChangeMembers;
-import io.quorate.message.AdminRequest.FinishUpgrade;
 import io.quorate.message.AdminRequest.Operation;
 import io.quorate.message.AdminRequest.TransferLeadership;
 import io.quorate.message.AdminResponse;
@@ -90,7 +89,6 @@ public final class AdminRouter {
   private final Transport transport;
   private final CallbackExecutor callbacks;
   private final ForwardedAdminRequests forwarded;
-  private final RulesSwitch rules;
 
   /** Time without a leader after which a request fails, in nanoseconds. */
   private final long leaderTimeoutNanos;
@@ -111,19 +109,17 @@ public final class AdminRouter {
       CallbackExecutor callbacks,
       RulesSwitch rules,
       long firstNumber) {
-    this.rules = rules;
     this.coreHandle = node.core();
     this.sender = node.sender();
     this.transport = transport;
     this.callbacks = callbacks;
-    this.forwarded =
-        new ForwardedAdminRequests(node.core(), node.sender(), transport, rules::finish);
+    this.forwarded = new ForwardedAdminRequests(node.core(), node.sender(), transport, rules);
     this.lastNumber = firstNumber;
     this.leaderTimeoutNanos = node.config().requestTimeout().toNanos();
   }
 
   public void add(PendingReconfiguration request, long now) {
-    add(new Open(request, request.operation(), now), now);
+    add(new Open(request, new ChangeMembers(request.change()), now), now);
   }
 
   public void add(PendingTransfer request, long now) {
@@ -296,7 +292,7 @@ public final class AdminRouter {
    */
   private static boolean isRepeatable(Operation operation) {
     if (!(operation instanceof ChangeMembers asked)) {
-      return operation instanceof FinishUpgrade;
+      return false;
     }
     MembershipChange.Procedure procedure = asked.change().procedure();
     return procedure.form() != Form.LEAVE
@@ -315,11 +311,7 @@ public final class AdminRouter {
         return refused(each, problem);
       }
       change.begin();
-      if (each.operation instanceof FinishUpgrade) {
-        rules.finish(change);
-      } else {
-        core.accept(new Input.Change(change));
-      }
+      core.accept(new Input.Change(change));
     }
     return null;
   }

@@ -23,11 +23,11 @@ import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.network.MessageSender;
+import io.quorate.runtime.rules.RulesSwitch;
 import io.quorate.spi.Transport;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,7 +100,7 @@ final class ForwardedAdminRequests {
   private final CoreHandle coreHandle;
   private final MessageSender sender;
   private final Transport transport;
-  private final Consumer<ChangeRequest> finishUpgrade;
+  private final RulesSwitch rules;
 
   /** Requests by their numbers, the oldest one first. */
   private final Map<Long, Known> known = new LinkedHashMap<>();
@@ -109,11 +109,8 @@ final class ForwardedAdminRequests {
   private long term;
 
   ForwardedAdminRequests(
-      CoreHandle coreHandle,
-      MessageSender sender,
-      Transport transport,
-      Consumer<ChangeRequest> finishUpgrade) {
-    this.finishUpgrade = finishUpgrade;
+      CoreHandle coreHandle, MessageSender sender, Transport transport, RulesSwitch rules) {
+    this.rules = rules;
     this.coreHandle = coreHandle;
     this.sender = sender;
     this.transport = transport;
@@ -161,13 +158,22 @@ final class ForwardedAdminRequests {
       known.put(message.request(), transfer);
       return new Input.Transfer(transfer);
     } else if (message.operation() instanceof FinishUpgrade) {
-      Change finish = new Change(message, MembershipChange.NONE);
-      known.put(message.request(), finish);
-      finishUpgrade.accept(finish);
+      answer(new Known(message), outcomeOfUpgrade(status));
       return null;
     } else {
       throw new IllegalStateException("unhandled operation: " + message);
     }
+  }
+
+  /** Returns the answer for a member of preview 10, which asks until it has an outcome. */
+  private Outcome outcomeOfUpgrade(CoreStatus status) {
+    String refusal = rules.refusal();
+    if (refusal != null) {
+      return new Declined(refusal);
+    }
+    return rules.hasOldRules() || status.configuration().member(status.self()).isWitness()
+        ? new UnderWay("")
+        : new Changed(status.configuration());
   }
 
   /** Returns the input for the core, or null if the others could not use the address. */

@@ -5,9 +5,6 @@ import io.quorate.NodeStoppedException;
 import io.quorate.OutcomeUnknownException;
 import io.quorate.RaftException;
 import io.quorate.core.api.ChangeRequest;
-import io.quorate.message.AdminRequest.ChangeMembers;
-import io.quorate.message.AdminRequest.FinishUpgrade;
-import io.quorate.message.AdminRequest.Operation;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.MembershipChange;
 import io.quorate.runtime.request.PendingRequest;
@@ -23,7 +20,6 @@ public final class PendingReconfiguration extends PendingRequest<ClusterConfigur
   private final MembershipChange change;
   private final @Nullable Consumer<String> progress;
   private final boolean isChecked;
-  private final Operation operation;
   private volatile boolean begun;
 
   /** The result that the leader has told, while this server does not know of its commit. */
@@ -36,32 +32,23 @@ public final class PendingReconfiguration extends PendingRequest<ClusterConfigur
    */
   public PendingReconfiguration(
       MembershipChange change, @Nullable Consumer<String> progress, long madeAt) {
-    this(new ChangeMembers(change), progress, true, madeAt);
+    this(change, progress, true, madeAt);
   }
 
   private PendingReconfiguration(
-      Operation operation, @Nullable Consumer<String> progress, boolean isChecked, long madeAt) {
+      MembershipChange change,
+      @Nullable Consumer<String> progress,
+      boolean isChecked,
+      long madeAt) {
     super(madeAt, NO_DEADLINE);
     this.isChecked = isChecked;
-    this.operation = operation;
-    this.change = operation instanceof ChangeMembers asked ? asked.change() : MembershipChange.NONE;
+    this.change = change;
     this.progress = progress;
   }
 
   /** Creates a request that the leader carries out without asking the members. */
   public static PendingReconfiguration unchecked(MembershipChange change, long madeAt) {
-    return new PendingReconfiguration(new ChangeMembers(change), null, false, madeAt);
-  }
-
-  /**
-   * Creates a request to finish the upgrade, which reaches the leader and ends as a change does.
-   */
-  public static PendingReconfiguration endOfUpgrade(long madeAt) {
-    return new PendingReconfiguration(new FinishUpgrade(), null, true, madeAt);
-  }
-
-  Operation operation() {
-    return operation;
+    return new PendingReconfiguration(change, null, false, madeAt);
   }
 
   @Override

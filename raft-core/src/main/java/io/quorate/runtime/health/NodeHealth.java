@@ -15,6 +15,7 @@ import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.hook.LostEvent;
 import io.quorate.runtime.metrics.SnapshotMeter;
 import io.quorate.runtime.rules.RulesSwitch;
+import io.quorate.runtime.rules.TimeZones;
 import io.quorate.runtime.worker.Durations;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.text.FindingKind;
@@ -212,12 +213,22 @@ public final class NodeHealth {
       if (keys != null) {
         findings.add(keys);
       }
-      if (rules.awaitsFinish()) {
+      String refusal = rules.refusal();
+      if (refusal != null) {
         findings.add(new Finding(
             FindingKind.UPGRADE_UNFINISHED.id(),
             status.self(),
             "The upgrade is not finished, so commands still follow the rules of preview 9.",
-            "Rehearse the new rules, and then run \"quorate finish-upgrade --all-groups\"."));
+            "Remove the cause, and the leader finishes it at its next attempt: " + refusal));
+      }
+      String zones = TimeZones.differenceIn(status.configuration());
+      if (zones != null) {
+        findings.add(new Finding(
+            FindingKind.ZONES_DIFFER.id(),
+            status.self(),
+            "The time zones of the servers differ: " + zones + ".",
+            "Start all servers with the same -Duser.timezone. Until then, a SQL command fails if it"
+                + " reads a time without a Calendar."));
       }
     }
   }

@@ -82,6 +82,22 @@ public abstract class StateMachineHooks extends MeasuredState {
     return null;
   }
 
+  /** Returns the strict checks, which a wrapper shares with the state machine inside. */
+  protected StrictChecks strictChecks() {
+    return strictChecks;
+  }
+
+  /** Names the last entry that this server had applied before its start. */
+  protected void useReplayEnd(long index) {}
+
+  /** Returns the time zone on which commands can depend, or null if there is none. */
+  protected @Nullable String timeZone() {
+    return null;
+  }
+
+  /** Takes the source of the members' time zones as a text, which is null while they agree. */
+  protected void useZoneDifference(Supplier<@Nullable String> difference) {}
+
   /** Takes the log of the node, before its first entry. */
   protected void useHistory(LogHistory history) {}
 
@@ -105,7 +121,7 @@ public abstract class StateMachineHooks extends MeasuredState {
 
   /** Returns the strict checks of a state machine. Those of an application's one never fail. */
   public static StrictChecks strictChecks(Object machine) {
-    return machine instanceof StateMachineHooks hooks ? hooks.strictChecks : new StrictChecks();
+    return machine instanceof StateMachineHooks hooks ? hooks.strictChecks() : new StrictChecks();
   }
 
   /** Calls {@link #digestLater()} if a state machine has it. */
@@ -193,6 +209,25 @@ public abstract class StateMachineHooks extends MeasuredState {
   /** Calls {@link #testProbe()} if a state machine has it. */
   public static @Nullable Object testProbe(Object machine) {
     return machine instanceof StateMachineHooks hooks ? hooks.testProbe() : null;
+  }
+
+  /** Calls {@link #useReplayEnd(long)} if a state machine has it. */
+  public static void useReplayEnd(Object machine, long index) {
+    if (machine instanceof StateMachineHooks hooks) {
+      hooks.useReplayEnd(index);
+    }
+  }
+
+  /** Calls {@link #timeZone()} if a state machine has it. */
+  public static @Nullable String timeZone(Object machine) {
+    return machine instanceof StateMachineHooks hooks ? hooks.timeZone() : null;
+  }
+
+  /** Calls {@link #useZoneDifference(Supplier)} if a state machine has it. */
+  public static void useZoneDifference(Object machine, Supplier<@Nullable String> difference) {
+    if (machine instanceof StateMachineHooks hooks) {
+      hooks.useZoneDifference(difference);
+    }
   }
 
   /** Calls {@link #useHistory(LogHistory)} if a state machine has it. */

@@ -6,6 +6,7 @@ import static io.quorate.runtime.remote.Responses.refuse;
 import static io.quorate.runtime.remote.Responses.responseTo;
 import static io.quorate.runtime.remote.Responses.useAnotherServer;
 
+import io.quorate.MembershipChangeException;
 import io.quorate.RaftNode;
 import io.quorate.ReadConsistency;
 import io.quorate.client.ClientRequest;
@@ -32,6 +33,7 @@ import io.quorate.model.Bytes;
 import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
 import io.quorate.model.SnapshotMetadata;
+import io.quorate.runtime.rules.RulesSwitch;
 import io.quorate.spi.ClientRole;
 import io.quorate.text.FailureReason;
 import java.time.Duration;
@@ -137,7 +139,11 @@ record OperatorRequests(ServedNode<?, ?> served) {
           .thenApply(leader -> answer(Bytes.utf8(leader.value())));
     }
     if (operation instanceof FinishUpgrade) {
-      return node.finishUpgrade().thenApply(_ -> answer(Bytes.EMPTY));
+      var status = node.status();
+      boolean isWitness = status.configuration().member(status.self()).isWitness();
+      return isWitness || served.hasOldRules().getAsBoolean()
+          ? CompletableFuture.failedFuture(new MembershipChangeException(RulesSwitch.AUTOMATIC))
+          : CompletableFuture.completedFuture(answer(Bytes.EMPTY));
     }
     throw new IllegalArgumentException("only servers may announce something");
   }

@@ -12,6 +12,7 @@ import io.quorate.runtime.admission.BackupAdmission;
 import io.quorate.runtime.admission.WatchAdmission;
 import io.quorate.runtime.apply.ClientAccess;
 import io.quorate.runtime.context.CoreHandle;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param api serves the requests that the application could make too, and that need no budget
  * @param admission entrance with the budget of remote clients
  * @param stateIndex tells a query the index of the last entry that it can have seen
+ * @param hasOldRules tells whether the state is still under the rules of preview 9
  * @param access rights of clients besides status and administration, or null if they have none
  */
 public record ServedNode<C, R>(
@@ -30,6 +32,7 @@ public record ServedNode<C, R>(
     BackupAdmission backups,
     WatchAdmission watches,
     LongSupplier stateIndex,
+    BooleanSupplier hasOldRules,
     @Nullable ClientAccess<R> access) {
   /**
    * Returns the identity of the group, which never changes once it is known. Waits for the core.

@@ -2,9 +2,6 @@
 package io.quorate.runtime.rules;
 
 import io.quorate.core.RaftCore;
-import io.quorate.core.api.ChangeOutcome;
-import io.quorate.core.api.ChangeRequest;
-import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
 import io.quorate.core.api.Proposal;
 import io.quorate.model.Bytes;
@@ -14,145 +11,106 @@ import io.quorate.runtime.apply.ApplyParts;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.proposal.AutomaticEntries;
 import io.quorate.session.LogRules;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a leader begin the current rules of its group; see {@link LogRules}. It does so by itself
- * before the first command of a new group. A group that began on preview 9 or earlier gets them
- * when an operator finishes its upgrade.
+ * Lets a leader begin the current rules of its group before its first command; see
+ * {@link LogRules}. If a group that began on preview 9 or earlier cannot have them yet, its
+ * commands go on under the old rules, and the leader tries again.
  *
  * <p>Design: {@code docs/design/commands.md}.
  */
 public final class RulesSwitch {
-  /**
-   * What a node knows at its start.
-   *
-   * @param secret for the case that this server begins the rules; no bytes if its state machine has
-   *     no rules
-   * @param isLogNew whether the log has the fact {@code NewLog}
-   */
-  public record Start(Bytes secret, boolean isLogNew, boolean isWitness) {}
+  /** The answer to preview 10's request to finish the upgrade, unless that is known to be done. */
+  public static final String AUTOMATIC = "this server runs a release whose leaders finish the"
+      + " upgrade by themselves. See \"quorate status\", or ask a server of preview 10";
 
-  private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+  private static final long MIN_BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long MAX_BACKOFF_NANOS = TimeUnit.MINUTES.toNanos(10);
+
+  /** A pause is at least this many times as long as the attempt, during which commands wait. */
+  private static final int PAUSE_FACTOR = 20;
 
   private static final int MAX_PART_BYTES = 256 << 10;
 
   private final RaftCore core;
   private final NodeContext node;
   private final ApplyParts<?, ?> apply;
-  private final Start start;
+  private final Bytes secret;
 
-  /** The last term in which this server has led. */
+  /** The last term in which this server has led under the old rules. */
   private long term;
 
-  /** This leader has yet to begin the current rules of its new group. */
-  private boolean isFounding;
+  /** Time of the next step in that term, or Long.MAX_VALUE once the entries are in the log. */
+  private long dueAt;
 
-  /** This leader has appended the beginning of the current rules. */
-  private boolean hasAppended;
+  private long backoff;
+  private long attemptAt;
+  private @Nullable UpgradeFinish attempt;
+  private volatile @Nullable String refusal;
 
-  /** The requests to finish the upgrade, and the term in which they have arrived. */
-  private final List<ChangeRequest> requests = new ArrayList<>();
-
-  private long requestTerm;
-  private @Nullable UpgradeFinish finish;
-
-  private long retryAt = Long.MIN_VALUE;
-  private volatile boolean isUnfinished;
-
-  public RulesSwitch(RaftCore core, NodeContext node, ApplyParts<?, ?> apply, Start start) {
+  /**
+   * Creates the switch of a node.
+   *
+   * @param secret for the case that this server begins the rules; no bytes if its state machine has
+   *     no rules
+   */
+  public RulesSwitch(RaftCore core, NodeContext node, ApplyParts<?, ?> apply, Bytes secret) {
     this.core = core;
     this.node = node;
     this.apply = apply;
-    this.start = start;
+    this.secret = secret;
   }
 
-  private boolean hasOldRules() {
-    return !start.secret.isEmpty() && !apply.hasCurrentRules();
+  /** Returns whether this server's state is under the old rules. For any thread. */
+  public boolean hasOldRules() {
+    return !secret.isEmpty() && !apply.hasCurrentRules();
   }
 
-  /** Takes a request to finish the upgrade. If this leader's term ends first, it gets no answer. */
-  public void finish(ChangeRequest request) {
-    dropOldRequests();
-    requestTerm = core.term();
-    requests.add(request);
-    retryAt = node.workers().nanoTime();
+  /** Returns why this server has last failed to finish the upgrade, or null. For any thread. */
+  public @Nullable String refusal() {
+    return hasOldRules() ? refusal : null;
   }
 
-  private void dropOldRequests() {
-    if (!requests.isEmpty() && !core.leads(requestTerm)) {
-      requests.clear();
-      finish = null;
-    }
-  }
-
-  /**
-   * Appends the entries that are due. Call this in each batch, before the core gets commands.
-   *
-   * @param ends gets the outcomes of the requests
-   */
-  public void beforeCommands(long now, Consumer<Input> toCore, Consumer<Effect.ChangeEnded> ends) {
-    dropOldRequests();
-    if (!hasOldRules() || !core.isLeader()) {
-      isFounding = false;
+  /** Appends the entries that are due. Call this in each batch, before the core gets commands. */
+  public void beforeCommands(long now, Consumer<Input> toCore) {
+    if (!leadsUnderOldRules()) {
+      attempt = null;
+      return;
     } else if (term != core.term()) {
       term = core.term();
-      hasAppended = false;
-      isFounding = start.isLogNew && hasNoCommands();
+      attempt = null;
+      refusal = null;
+      backoff = 0;
+      dueAt = now;
     }
-    if (isFounding) {
-      // The core refuses the entry during a transfer, for example.
-      isFounding = !append(Bytes.EMPTY, toCore);
-      retryAt = now + RETRY_NANOS;
-    } else if (!requests.isEmpty()) {
-      retryAt = now + RETRY_NANOS;
-      ChangeOutcome outcome = advanceFinish(now, toCore);
-      if (outcome != null) {
-        requests.forEach(request -> ends.accept(new Effect.ChangeEnded(request, outcome)));
-        requests.clear();
-        finish = null;
-      }
+    if (attempt == null && now >= dueAt) {
+      attempt = new UpgradeFinish(core, apply, /* isFirst= */ backoff == 0);
+      attemptAt = now;
     }
-  }
-
-  /** Returns the outcome of the requests, or null if they must wait. */
-  private @Nullable ChangeOutcome advanceFinish(long now, Consumer<Input> toCore) {
-    if (start.isWitness) {
-      return refusal("a witness leads, which has no state. Try again later");
-    } else if (!hasOldRules()) {
-      return new ChangeOutcome.Done(core.configurationAt(core.lastIndex()));
-    } else if (hasAppended) {
-      return null;
-    }
-    if (finish == null) {
-      finish =
-          new UpgradeFinish(core, apply, now, node.config().requestTimeout().toNanos());
+    if (attempt == null) {
+      return;
     }
     try {
-      Bytes state = finish.advance(now);
-      if (state == null) {
-        return null;
-      }
-      finish = null;
-      return append(state, toCore)
-          ? null
-          : refusal("the leader hands over, or disks are full. Try again later");
+      Bytes state = hasNoCommands() ? Bytes.EMPTY : attempt.advance(now);
+      // If the core refuses the entries, as during a transfer, it would refuse commands too.
+      boolean isDone = state != null && append(state, toCore);
+      attempt = isDone ? null : attempt;
+      dueAt = isDone ? Long.MAX_VALUE : now + POLL_NANOS;
     } catch (UpgradeFinish.Refused e) {
-      return refusal(String.valueOf(e.getMessage()));
+      attempt = null;
+      refusal = e.getMessage();
+      long pause = Math.max(2 * backoff, backoff == 0 ? 0 : PAUSE_FACTOR * (now - attemptAt));
+      backoff = Math.clamp(pause, MIN_BACKOFF_NANOS, MAX_BACKOFF_NANOS);
+      dueAt = now + backoff;
     }
   }
 
-  private static ChangeOutcome refusal(String reason) {
-    return new ChangeOutcome.Refused(reason);
-  }
-
-  /** Returns whether this server leads a group whose upgrade is not finished. For any thread. */
-  public boolean awaitsFinish() {
-    return isUnfinished && hasOldRules();
+  private boolean leadsUnderOldRules() {
+    return hasOldRules() && core.isLeader();
   }
 
   /** Returns whether the log has only configurations and the first entries of terms. */
@@ -172,37 +130,22 @@ public final class RulesSwitch {
   private boolean append(Bytes state, Consumer<Input> toCore) {
     long last = core.lastIndex();
     int maxEntryBytes = (int) Math.min(MAX_PART_BYTES, node.config().maxBatchBytes());
-    toCore.accept(new Input.Proposals(LogRules.entries(start.secret, state, maxEntryBytes).stream()
+    toCore.accept(new Input.Proposals(LogRules.entries(secret, state, maxEntryBytes).stream()
         .<Proposal>map(payload -> new AutomaticEntries.Unasked(EntryKind.EXTENSION, payload))
         .toList()));
-    hasAppended = core.lastIndex() > last;
-    return hasAppended;
+    return core.lastIndex() > last;
   }
 
   /** Returns whether this leader must append neither commands nor automatic entries now. */
   public boolean holdsCommands() {
-    return isFounding
-        || finish != null
-        || (core.isLeader() && term != core.term() && hasOldRules());
+    return leadsUnderOldRules() && (attempt != null || term != core.term());
   }
 
-  /** Notes whether the upgrade is unfinished, and returns the time of the next call. */
-  public long tick(long now) {
-    isUnfinished = leadsUnderOldRules();
-    if (isFounding || !requests.isEmpty()) {
-      return retryAt;
+  /** Returns the time at which {@link #beforeCommands} has work, or Long.MAX_VALUE. */
+  public long deadline(long now) {
+    if (!leadsUnderOldRules()) {
+      return Long.MAX_VALUE;
     }
-    return holdsCommands() ? now : Long.MAX_VALUE;
-  }
-
-  /** Returns whether this leader's group has the old rules, and not just the entries it replays. */
-  private boolean leadsUnderOldRules() {
-    // The applier changes the rules before it tells the index.
-    long applied = Math.max(core.lastApplied(), apply.appliedIndex());
-    return hasOldRules()
-        && core.leads(term)
-        && core.termAt(applied) == term
-        && !isFounding
-        && (!hasAppended || !start.isLogNew);
+    return term == core.term() ? dueAt : now;
   }
 }

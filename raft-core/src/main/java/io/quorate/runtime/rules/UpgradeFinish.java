@@ -13,6 +13,7 @@ import io.quorate.runtime.apply.ApplyParts;
 import io.quorate.text.Failures;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,26 +33,34 @@ final class UpgradeFinish {
     }
   }
 
+  /** Longest wait of a restarted leader for the news that a majority has the same state. */
+  private static final long VERDICT_NANOS = TimeUnit.SECONDS.toNanos(5);
+
   /** Number of snapshots that other entries, such as configurations, may outdate. */
   private static final int MAX_CAPTURES = 3;
 
   private final RaftCore core;
   private final ApplyParts<?, ?> apply;
-  private final long timeoutNanos;
-  private long waitingSince;
+  private final boolean isFirst;
+  private long verdictDeadline = Long.MAX_VALUE;
   private int captures;
   private @Nullable CompletableFuture<Indexed<Bytes>> capture;
 
-  UpgradeFinish(RaftCore core, ApplyParts<?, ?> apply, long now, long timeoutNanos) {
+  /**
+   * Begins an attempt.
+   *
+   * @param isFirst whether the servers have had no time yet to compare their states in this term
+   */
+  UpgradeFinish(RaftCore core, ApplyParts<?, ?> apply, boolean isFirst) {
     this.core = core;
     this.apply = apply;
-    this.waitingSince = now;
-    this.timeoutNanos = timeoutNanos;
+    this.isFirst = isFirst;
   }
 
   /**
    * Takes the next step. Returns the state as of the end of the log, no bytes if the servers need
-   * none, or null if the caller must ask again.
+   * none, or null if the caller must ask again. The wait for the log has no limit, because a new
+   * command would wait for it too.
    */
   @Nullable
   Bytes advance(long now) throws Refused {
@@ -65,18 +74,19 @@ final class UpgradeFinish {
         return state.value();
       }
       capture = null;
-      waitingSince = now;
     }
     if (captures == MAX_CAPTURES) {
-      throw new Refused("the configuration keeps changing. Try again later");
-    } else if (Math.max(core.lastApplied(), apply.appliedIndex()) == core.lastIndex()) {
-      captures++;
-      capture = apply.stateForRules();
-      return capture == null ? Bytes.EMPTY : null;
-    } else if (now - waitingSince >= timeoutNanos) {
-      throw new Refused("the leader has not applied its whole log in time. Try again later");
+      throw new Refused("the configuration keeps changing");
+    } else if (Math.max(core.lastApplied(), apply.appliedIndex()) < core.lastIndex()) {
+      return null;
     }
-    return null;
+    verdictDeadline = Math.min(verdictDeadline, now + VERDICT_NANOS);
+    if (isFirst && core.verdicts().unconfirmed() && now < verdictDeadline) {
+      return null;
+    }
+    capture = apply.stateForRules();
+    captures += capture == null ? 0 : 1;
+    return capture == null ? Bytes.EMPTY : null;
   }
 
   private void requireEqualStates() throws Refused {
@@ -84,8 +94,7 @@ final class UpgradeFinish {
     if (verdicts.withheld()
         || verdicts.isMarkedDiverged()
         || verdicts.followers().values().stream().anyMatch(blame -> blame != Blame.NONE)) {
-      throw new Refused("the states of the servers differ, and the leader's would replace the"
-          + " others. Follow the finding state-differs first");
+      throw new Refused("the states of the servers differ");
     }
   }
 

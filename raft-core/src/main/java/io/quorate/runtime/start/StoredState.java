@@ -8,7 +8,6 @@ import io.quorate.StateMachine;
 import io.quorate.TimedStateMachine;
 import io.quorate.core.api.InitialState;
 import io.quorate.core.log.FailedCommandList;
-import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;
 import io.quorate.model.GroupId;
@@ -22,7 +21,6 @@ import io.quorate.runtime.apply.RestoredState;
 import io.quorate.runtime.apply.ResultCache;
 import io.quorate.runtime.apply.SessionReplay;
 import io.quorate.runtime.context.FailedBatch;
-import io.quorate.runtime.context.NewLog;
 import io.quorate.runtime.feature.Extensions;
 import io.quorate.runtime.hook.StateMachineHooks;
 import io.quorate.runtime.snapshot.SnapshotContent;
@@ -170,9 +168,7 @@ public final class StoredState {
     long drawn = random.nextLong(DiskOrigin.MIN_DRAWN, Long.MAX_VALUE);
     HardState hardState = HardState.ofNewDisk(origin.diskId(drawn));
     SnapshotMetadata base = SnapshotMetadata.bootstrap(configuration);
-    sharedLog.writeAtStart(
-        new LogWrite(group, hardState, base, 0, List.of()),
-        StateMachineHooks.hasRules(settings.stateMachine()) ? NewLog.FACTS : Bytes.EMPTY);
+    sharedLog.writeAtStart(new LogWrite(group, hardState, base, 0, List.of()));
     return new RecoveredLog(hardState, base, 0, List.of(), List.of());
   }
 
@@ -371,7 +367,7 @@ public final class StoredState {
     if (hardState.equals(log.hardState())) {
       return log;
     }
-    sharedLog.writeAtStart(new LogWrite(group, hardState, null, 0, List.of()), Bytes.EMPTY);
+    sharedLog.writeAtStart(new LogWrite(group, hardState, null, 0, List.of()));
     return new RecoveredLog(
         hardState, log.base(), log.lastIndex(), log.termStarts(), log.controlEntries());
   }

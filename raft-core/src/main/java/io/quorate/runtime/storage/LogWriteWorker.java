@@ -132,8 +132,8 @@ final class LogWriteWorker implements Workers.Handler<LogWriteWorker.Task> {
   }
 
   /** Writes a batch for a thread of the application, and waits until it is durable. */
-  synchronized void writeNow(List<LogWrite> batch, Map<GroupId, Bytes> facts) throws IOException {
-    Uninterrupted.run(workers, () -> writeAndMeasure(batch, facts));
+  synchronized void writeNow(List<LogWrite> batch) throws IOException {
+    Uninterrupted.run(workers, () -> writeAndMeasure(batch, Map.of()));
   }
 
   private void writeAndMeasure(List<LogWrite> batch, Map<GroupId, Bytes> facts) throws IOException {

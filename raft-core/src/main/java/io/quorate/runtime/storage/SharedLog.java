@@ -4,7 +4,6 @@ package io.quorate.runtime.storage;
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
 import io.quorate.core.api.StopReason.Remedy;
-import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.FailedBatch;
@@ -18,7 +17,6 @@ import io.quorate.text.SafeLogger;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -103,12 +101,9 @@ public final class SharedLog {
     writer.post(new LogWriteWorker.Write(coreHandle, persist, urgency));
   }
 
-  /**
-   * Writes for a node that starts, with its facts if there are any, and waits until the write is
-   * durable.
-   */
-  public void writeAtStart(LogWrite write, Bytes facts) throws IOException {
-    startWrites.write(List.of(write), facts.isEmpty() ? Map.of() : Map.of(write.group(), facts));
+  /** Writes for a node that starts, and waits until the write is durable. */
+  public void writeAtStart(LogWrite write) throws IOException {
+    startWrites.write(List.of(write));
   }
 
   /** Queues a write that replaces the failed batch of a group, if the storage keeps facts. */

@@ -1,15 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.storage;
 
-import io.quorate.model.Bytes;
-import io.quorate.model.GroupId;
 import io.quorate.spi.LogWrite;
 import io.quorate.text.Failures;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,14 +19,12 @@ final class StartWrites {
   /** A batch of one thread. Guarded by the writer. */
   private static final class Waiting {
     final List<LogWrite> batch;
-    final Map<GroupId, Bytes> facts;
     boolean isDone;
 
     @Nullable
     Throwable failure;
 
-    Waiting(List<LogWrite> batch, Map<GroupId, Bytes> facts) {
-      this.facts = facts;
+    Waiting(List<LogWrite> batch) {
       this.batch = batch;
     }
   }
@@ -40,8 +34,8 @@ final class StartWrites {
   }
 
   /** Writes a batch and waits until it is durable. */
-  void write(List<LogWrite> batch, Map<GroupId, Bytes> facts) throws IOException {
-    Waiting own = new Waiting(batch, facts);
+  void write(List<LogWrite> batch) throws IOException {
+    Waiting own = new Waiting(batch);
     synchronized (this) {
       waiting.add(own);
     }
@@ -64,11 +58,9 @@ final class StartWrites {
     }
     List<LogWrite> batch = new ArrayList<>();
     all.forEach(one -> batch.addAll(one.batch));
-    Map<GroupId, Bytes> facts = new HashMap<>();
-    all.forEach(one -> facts.putAll(one.facts));
     Throwable failure = null;
     try {
-      writer.writeNow(batch, facts);
+      writer.writeNow(batch);
     } catch (Throwable e) {
       failure = e;
     }

@@ -119,6 +119,7 @@ class ChangeFeedTest {
         served.backups(),
         served.watches(),
         served.stateIndex(),
+        served.hasOldRules(),
         new ClientAccess<>(Codec.utf8(), Map.of(), Map.of(), true, Map.of())));
     List<ClientResponse> answers = new ArrayList<>();
     clients.onRequest(

@@ -217,6 +217,7 @@ class WatchKeysTest {
         own.backups(),
         own.watches(),
         own.stateIndex(),
+        own.hasOldRules(),
         new ClientAccess<>(Codec.utf8(), Map.of(), Map.of(), false, Map.of("has", condition))));
     Ask ask = new Ask("has", ReadConsistency.LINEARIZABLE, Bytes.utf8("a"));
     List<String> answers = new ArrayList<>();

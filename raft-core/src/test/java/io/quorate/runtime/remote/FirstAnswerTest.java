@@ -48,6 +48,7 @@ class FirstAnswerTest {
         own.backups(),
         own.watches(),
         own.stateIndex(),
+        own.hasOldRules(),
         new ClientAccess<>(Codec.utf8(), Map.of(), Map.of(), false, Map.of())));
     List<ClientResponse> answers = new ArrayList<>();
     router.onRequest(

@@ -173,11 +173,6 @@ record TestNode<C, R>(RaftNode<C, R> node, TestCluster<C, R, ?> cluster)
   }
 
   @Override
-  public CompletableFuture<Void> finishUpgrade() {
-    return virtual(node.finishUpgrade());
-  }
-
-  @Override
   public CompletableFuture<NodeId> transferLeadership() {
     return virtual(node.transferLeadership());
   }

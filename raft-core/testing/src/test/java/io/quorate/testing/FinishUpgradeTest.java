@@ -3,22 +3,18 @@ package io.quorate.testing;
 
 import static java.util.function.Predicate.not;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.Applied;
 import io.quorate.Codec;
-import io.quorate.MembershipChangeException;
 import io.quorate.RaftConfig;
-import io.quorate.RaftNode;
-import io.quorate.RaftServer;
 import io.quorate.SnapshotPolicy;
 import io.quorate.core.RaftCore;
 import io.quorate.core.api.Effect;
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
+import io.quorate.model.RaftRole;
 import io.quorate.runtime.CoreObserver;
 import io.quorate.session.LogRules;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -29,8 +25,6 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -63,7 +57,10 @@ class FinishUpgradeTest {
     }
   };
 
-  /** Returns a cluster whose servers have restored different snapshots of preview 9's entries. */
+  /**
+   * Returns a cluster whose followers have this release, and have restored different snapshots of
+   * preview 9's entries. Its leader gets this release at its next start.
+   */
   private TestCluster<String, String, RuledNames> upgraded(long seed) {
     var cluster =
         TestCluster.start(3, seed, CONFIG, RuledNames::ofPreview9, Codec.utf8(), id -> firstParts);
@@ -74,12 +71,18 @@ class FinishUpgradeTest {
       }
       cluster.settle();
       cluster.install(id, RuledNames::ofThisRelease, Codec.utf8());
-      cluster.crash(id);
-      cluster.restart(id);
+      if (!id.equals(cluster.leader())) {
+        cluster.crash(id);
+        cluster.restart(id);
+      }
     }
     cluster.settle();
     cluster.advance(Duration.ofSeconds(2));
     return cluster;
+  }
+
+  private static void handOver(TestCluster<?, ?, ?> cluster, NodeId next) {
+    cluster.await(cluster.node(next).transferLeadership(next));
   }
 
   private static Stream<List<String>> orders(TestCluster<String, String, RuledNames> cluster) {
@@ -101,80 +104,85 @@ class FinishUpgradeTest {
   }
 
   @Test
-  @DisplayName("gives every server the leader's state in the leader's order, and ends the finding")
+  @DisplayName("precedes the first command of an upgraded leader, and gives all servers its order")
   void sameOrder() {
     try (var cluster = upgraded(1)) {
       assertThat(orders(cluster)).hasSizeGreaterThan(1);
-      assertThat(findings(cluster)).containsExactly(FINDING);
-      List<String> ofLeader = List.copyOf(cluster.stateMachine(cluster.leader()).names);
+      NodeId next = follower(cluster);
+      List<String> ofLeader = List.copyOf(cluster.stateMachine(next).names);
 
-      cluster.await(cluster.node(follower(cluster)).finishUpgrade());
+      handOver(cluster, next);
 
       assertThat(cluster.propose("!eve").result()).isEqualTo(RuledNames.REFUSED);
       cluster.settle();
       assertThat(orders(cluster)).containsExactly(ofLeader);
       assertThat(findings(cluster)).isEmpty();
-      long last = cluster.node(cluster.leader()).status().commitIndex();
-      cluster.await(cluster.node(cluster.leader()).finishUpgrade());
-      assertThat(cluster.node(cluster.leader()).status().commitIndex()).isEqualTo(last);
     }
   }
 
   @Test
-  @DisplayName("does nothing, and is not asked for, if the rules make no difference")
+  @DisplayName("does not happen if the rules make no difference")
   void withoutRules() {
     try (var cluster = TestCluster.start(3, 1, RuledNames::ofPreview9, Codec.utf8())) {
       cluster.propose("ann");
       cluster.advance(Duration.ofSeconds(3));
-      long last = cluster.node(cluster.leader()).status().commitIndex();
-
-      cluster.await(cluster.node(follower(cluster)).finishUpgrade());
 
       assertThat(findings(cluster)).isEmpty();
-      assertThat(cluster.node(cluster.leader()).status().commitIndex()).isEqualTo(last);
+      assertThat(cluster.propose("bob").result()).isEqualTo("PREVIEW_9");
     }
   }
 
   @Test
-  @DisplayName("is refused with the cause if the state has no snapshot, and logs nothing")
+  @DisplayName("is retried with a backoff while the state has no snapshot, and commands go on")
   void noSnapshot() {
     try (var cluster = upgraded(2)) {
       long index = cluster.propose("unstorable").index();
-
-      assertThatThrownBy(() -> cluster.await(cluster.node(follower(cluster)).finishUpgrade()))
-          .isInstanceOf(MembershipChangeException.class)
-          .hasMessageContaining("the field names has no snapshot");
+      NodeId next = follower(cluster);
+      handOver(cluster, next);
 
       assertThat(cluster.propose("ann"))
           .extracting(Applied::index, Applied::result)
-          .containsExactly(index + 1, "PREVIEW_9");
+          .containsExactly(index + 2, "PREVIEW_9");
+      cluster.advance(Duration.ofSeconds(20));
+      assertThat(cluster.stateMachine(next).attempts).isEqualTo(5);
+      assertThat(cluster.node(next).health().findings())
+          .anyMatch(finding -> finding.kind().equals(FINDING)
+              && finding.advice().contains("the field names has no snapshot"));
+
+      assertThat(cluster.propose("storable").result()).isEqualTo("PREVIEW_9");
+      cluster.runUntil(() -> !findings(cluster).contains(FINDING));
+      assertThat(cluster.propose("bob").result()).isEqualTo("CURRENT");
     }
   }
 
   @Test
-  @DisplayName("does not wait for a member that has never run")
-  void absentMember() {
+  @DisplayName("does not wait for a member that is down, or has never run")
+  void absentMembers() {
     try (var cluster = upgraded(3)) {
       cluster.change(change -> change.addLearner(NodeId.of("absent")));
-      assertThat(findings(cluster)).contains(FINDING);
-
-      cluster.await(cluster.node(cluster.leader()).finishUpgrade());
+      NodeId old = cluster.leader();
+      cluster.crash(old);
 
       assertThat(cluster.propose("ann").result()).isEqualTo("CURRENT");
     }
   }
 
   @Test
-  @DisplayName("is refused while the states differ")
+  @DisplayName("does not spread the state of a restarted leader that differs from the others")
   void divergence() {
     try (var cluster = upgraded(4)) {
-      cluster.stateMachine(follower(cluster)).names.add("stranger");
-      cluster.propose("ann");
-      cluster.runUntil(() -> findings(cluster).contains("state-differs"));
+      NodeId old = cluster.leader();
+      NodeId next = follower(cluster);
+      cluster.crash(next);
+      cluster.restart(next);
+      cluster.stateMachine(next).names.add("stranger");
+      var _ = cluster.node(old).transferLeadership(next);
+      cluster.runUntil(() -> cluster.node(next).status().role() == RaftRole.LEADER);
 
-      assertThatThrownBy(() -> cluster.await(cluster.node(cluster.leader()).finishUpgrade()))
-          .hasMessageContaining("the states of the servers differ");
-      cluster.servers().forEach(id -> cluster.stateMachine(id).names.remove("stranger"));
+      cluster.advance(Duration.ofSeconds(10));
+
+      assertThat(cluster.stateMachine(old).names).doesNotContain("stranger");
+      cluster.stateMachine(next).names.remove("stranger");
     }
   }
 
@@ -197,15 +205,17 @@ class FinishUpgradeTest {
   private static void finishWithCrashes(
       TestCluster<String, String, RuledNames> cluster, SplittableRandom random) {
     List<String> before = List.copyOf(cluster.stateMachine(cluster.leader()).names);
-    NodeId leader = cluster.leader();
-    NodeId absent = random.nextBoolean() ? follower(cluster) : null;
+    NodeId old = cluster.leader();
+    NodeId leader = follower(cluster);
+    NodeId absent = random.nextBoolean() ? old : null;
     cluster.propose("@timer");
+    var _ = cluster.node(old).transferLeadership(leader);
+    cluster.runUntil(() -> cluster.stateMachine(leader).attempts > 0);
     List<NodeId> running = new ArrayList<>(cluster.servers());
     if (running.remove(absent)) {
       cluster.crash(absent);
     }
     Map<String, CompletableFuture<Applied<String>>> calls = new LinkedHashMap<>();
-    var _ = cluster.node(running.get(random.nextInt(running.size()))).finishUpgrade();
     for (int step = random.nextInt(30); step > 0; step--) {
       NodeId asked = running.get(random.nextInt(running.size()));
       calls.put("call-" + step, cluster.node(asked).propose("call-" + step));
@@ -217,7 +227,7 @@ class FinishUpgradeTest {
     crashed.forEach(cluster::crash);
     crashed.forEach(cluster::restart);
     cluster.propose("between");
-    cluster.await(cluster.node(cluster.leader()).finishUpgrade());
+    handOver(cluster, leader);
     assertThat(cluster.propose("after").result()).isEqualTo("CURRENT");
     if (absent != null) {
       cluster.restart(absent);
@@ -238,42 +248,5 @@ class FinishUpgradeTest {
     cluster.servers().forEach(cluster::restart);
     cluster.settle();
     assertThat(orders(cluster)).containsExactly(names);
-  }
-
-  @Test
-  @DisplayName("is not needed for a new group, which has the current rules beside an old one")
-  void newGroups() throws IOException {
-    AtomicBoolean isUpgraded = new AtomicBoolean();
-    Map<NodeId, RaftNode<String, String>> first = new ConcurrentHashMap<>();
-    try (var cluster = ApplicationCluster.start(3, test -> {
-      RaftServer server = test.builder().start();
-      RuledNames names = isUpgraded.get() ? RuledNames.ofThisRelease() : RuledNames.ofPreview9();
-      first.put(test.id(), server.node(1, names, Codec.utf8()).start());
-      return server;
-    })) {
-      first.get(cluster.leader(1)).propose("ann").join();
-      isUpgraded.set(true);
-      for (NodeId id : cluster.servers()) {
-        cluster.crash(id);
-        cluster.restart(id);
-      }
-
-      assertThat(startGroup(cluster, 2).getFirst().propose("ann").join().result())
-          .isEqualTo("CURRENT");
-      assertThat(first.get(cluster.leader(1)).propose("bob").join().result())
-          .isEqualTo("PREVIEW_9");
-    }
-  }
-
-  private static List<RaftNode<String, String>> startGroup(
-      ApplicationCluster<RaftServer> cluster, int group) throws IOException {
-    List<RaftNode<String, String>> nodes = new ArrayList<>();
-    for (NodeId id : cluster.servers()) {
-      nodes.add(cluster
-          .application(id)
-          .node(group, RuledNames.ofThisRelease(), Codec.utf8())
-          .start());
-    }
-    return nodes;
   }
 }

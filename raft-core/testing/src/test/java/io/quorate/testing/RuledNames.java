@@ -28,6 +28,9 @@ final class RuledNames extends StateMachineHooks implements TimedStateMachine<St
   Rules rules = Rules.CURRENT;
   Bytes secret = Bytes.EMPTY;
 
+  /** Number of times that this server has tried to finish the upgrade. */
+  int attempts;
+
   /** Time at which the timer adds a name, or 0. */
   private long due;
 
@@ -59,6 +62,12 @@ final class RuledNames extends StateMachineHooks implements TimedStateMachine<St
     rules = next;
     names.clear();
     due = 0;
+  }
+
+  @Override
+  protected @Nullable Capture snapshotForCurrentRules() {
+    attempts++;
+    return null;
   }
 
   @Override
@@ -95,7 +104,7 @@ final class RuledNames extends StateMachineHooks implements TimedStateMachine<St
 
   @Override
   public Capture snapshot() {
-    if (names.contains("unstorable")) {
+    if (names.contains("unstorable") && !names.contains("storable")) {
       throw new IllegalStateException("the field names has no snapshot");
     }
     String text = due + "," + String.join(",", names);

@@ -77,9 +77,9 @@ class RulesOfLogTest {
   }
 
   @ParameterizedTest
-  @DisplayName("an upgraded cluster keeps the old ones on a new server too, unless it is empty")
-  @CsvSource({"true, true, PREVIEW_9", "true, false, PREVIEW_9", "false, false, CURRENT"})
-  void upgradedCluster(boolean hasCommands, boolean isCompacted, Rules expected) {
+  @DisplayName("an upgraded cluster has the current ones and its state, also on a new server")
+  @CsvSource({"true, true", "true, false", "false, false"})
+  void upgradedCluster(boolean hasCommands, boolean isCompacted) {
     try (var cluster = TestCluster.start(3, 2, SHORT_LOG, RuledNames::ofPreview9, Codec.utf8())) {
       cluster.settle();
       if (hasCommands) {
@@ -101,11 +101,11 @@ class RulesOfLogTest {
       cluster.change(change -> change.addVoter(added));
       cluster.await(cluster.node(added).transferLeadership(added));
 
-      assertThat(cluster.propose("ann").result()).isEqualTo(expected.name());
+      assertThat(cluster.propose("ann").result()).isEqualTo("CURRENT");
 
       cluster.settle();
       for (NodeId id : cluster.servers()) {
-        assertThat(cluster.stateMachine(id).rules).isEqualTo(expected);
+        assertThat(cluster.stateMachine(id).rules).isEqualTo(Rules.CURRENT);
         assertThat(cluster.stateMachine(id).names).hasSize(hasCommands ? 2 : 1);
       }
     }

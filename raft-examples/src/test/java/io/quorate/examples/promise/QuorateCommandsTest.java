@@ -173,7 +173,6 @@ class QuorateCommandsTest {
     note("version", ask(servers, "version"));
     note("version 2", await(servers, "version 2", version -> version.code() == 0));
     note("version, refused", ask(servers, "version 1"));
-    note("finish-upgrade", ask(servers, "finish-upgrade --yes"));
     note("transfer", ask(servers, "transfer n1"));
     note("snapshot", ask(servers, "snapshot n4"));
     note("backup", ask(servers, "backup", path("backup")));

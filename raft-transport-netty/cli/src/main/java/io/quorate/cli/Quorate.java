@@ -3,7 +3,6 @@ package io.quorate.cli;
 
 import io.quorate.cli.certificates.CertificatesCommand;
 import io.quorate.cli.cluster.DecideCommand;
-import io.quorate.cli.cluster.FinishUpgradeCommand;
 import io.quorate.cli.cluster.LockCommand;
 import io.quorate.cli.cluster.MemberCommand;
 import io.quorate.cli.cluster.QueryCommand;
@@ -59,7 +58,6 @@ import picocli.CommandLine.ScopeType;
       SnapshotCommand.class,
       SpreadCommand.class,
       VersionCommand.class,
-      FinishUpgradeCommand.class,
       LockCommand.class,
       StateCommand.class,
       QueryCommand.class,

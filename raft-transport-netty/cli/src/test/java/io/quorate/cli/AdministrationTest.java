@@ -93,16 +93,6 @@ class AdministrationTest {
   }
 
   @Test
-  void finishesTheUpgradeOnlyWithAConfirmation() {
-    Run declined = Run.answering("no", servers.with("finish-upgrade"));
-    assertThat(declined.err()).contains("--yes");
-    assertThat(servers.run("finish-upgrade", "--yes").out()).contains("The upgrade is finished.");
-    Run all = servers.run("finish-upgrade", "--all-groups", "--yes", "--json");
-    assertThat(all.out()).contains("\"done\":[0]");
-    assertThat(all.code()).isZero();
-  }
-
-  @Test
   void doesNotSpreadASingleLeader() {
     Run run = servers.run("spread");
     assertThat(run.err()).contains("only one group");

@@ -38,6 +38,9 @@ public final class TrackedState<S> {
    */
   Rules rules = Rules.CURRENT;
 
+  /** Whether commands and timers cannot be taken back, so that a replay need not save the state. */
+  public boolean skipsSaving;
+
   /** Number of timers so far that have stored what a command may not. */
   long faults;
 
@@ -121,7 +124,9 @@ public final class TrackedState<S> {
 
   /** Begins a command or a call of a timer. */
   public void begin() {
-    journal.begin(Journal.Phase.COMMAND, state);
+    if (!skipsSaving) {
+      journal.begin(Journal.Phase.COMMAND, state);
+    }
   }
 
   /** Notes that the application's code has returned, so that what is read now needs no saving. */

@@ -67,6 +67,10 @@ final class Library {
   /** An index on mutable objects, through which commands change them. */
   final transient Map<String, List<Book>> byAuthor = new HashMap<>();
 
+  Library() {
+    LibraryServer.onNewState();
+  }
+
   static final class Book {
     Isbn isbn = new Isbn("");
     String author = "";

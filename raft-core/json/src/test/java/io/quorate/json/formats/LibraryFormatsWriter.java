@@ -74,7 +74,7 @@ class LibraryFormatsWriter {
       IntFunction<List<LibraryCommand<?>>> script)
       throws IOException {
     String cursor;
-    try (LibraryServer server = new LibraryServer(data)) {
+    try (LibraryServer server = new LibraryServer(data, /* keepsOldRules= */ true)) {
       // A new group gets its rules with its first command, which ends all earlier cursors.
       call(server, List.of(new Survey()), calls);
       cursor = server.cursor();
@@ -88,7 +88,7 @@ class LibraryFormatsWriter {
     // that
     // has started from the snapshot gives the answers of a replay.
     Path stored = Files.createDirectories(home.resolve(start));
-    try (LibraryServer server = new LibraryServer(data)) {
+    try (LibraryServer server = new LibraryServer(data, /* keepsOldRules= */ true)) {
       call(server, script.apply(first + 1), calls);
       call(server, script.apply(first + 2), calls);
       Files.write(stored.resolve("calls.txt"), calls);

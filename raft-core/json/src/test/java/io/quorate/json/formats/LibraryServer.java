@@ -23,16 +23,25 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The only server of a {@link Library}. */
 final class LibraryServer implements AutoCloseable {
   private static final NodeId SELF = NodeId.of("n1");
+
+  /** Whether the state fails the check with which a leader finishes the upgrade. */
+  private static final AtomicBoolean KEEPS_OLD_RULES = new AtomicBoolean();
 
   final TypedStateMachine<Library> machine = Library.SERVICE.newStateMachine();
   final RaftNode<TypedCommand<Library, ?>, Bytes> node;
   final Caller<Library> caller;
 
   LibraryServer(Path data) throws IOException {
+    this(data, /* keepsOldRules= */ false);
+  }
+
+  LibraryServer(Path data, boolean keepsOldRules) throws IOException {
+    KEEPS_OLD_RULES.set(keepsOldRules);
     var builder = machine
         .nodeBuilder()
         .transport(new MemoryNetwork().transport(SELF))
@@ -40,6 +49,16 @@ final class LibraryServer implements AutoCloseable {
         .config(Steady.ALONE);
     node = (Files.exists(data) ? builder.restart() : builder.bootstrap(List.of(SELF))).start();
     caller = machine.caller(node);
+  }
+
+  /** Runs in the state's constructor. */
+  static void onNewState() {
+    if (KEEPS_OLD_RULES.get()
+        && StackWalker.getInstance()
+            .walk(frames -> frames.anyMatch(
+                frame -> frame.getMethodName().contains("snapshotForCurrentRules")))) {
+      throw new IllegalStateException("the test keeps the old rules");
+    }
   }
 
   /** Sends a command, or retries it and gets the answer that the replay has computed. */

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class StoredLibraryTest {
   static final Frozen NEW_GROUP = new Frozen("raft-core/json", "library.zip");
 
-  /** The group of preview 9, which a later release has continued without {@code finishUpgrade}. */
+  /** The group of preview 9, which a later release has continued under the old rules. */
   static final Frozen OLD_GROUP = new Frozen("raft-core/json", "library-unfinished.zip");
 
   static final Frozen STEPS = new Frozen("raft-core/json", "library-steps.txt");
@@ -51,7 +51,8 @@ class StoredLibraryTest {
     Frozen.unzip(archive, home);
     Path stored = home.resolve(start);
     long digest;
-    try (LibraryServer server = new LibraryServer(stored.resolve(end))) {
+    // The end of an upgrade would forget the events, the sharing and the order of the index.
+    try (LibraryServer server = new LibraryServer(stored.resolve(end), /* keepsOldRules= */ true)) {
       assertThat(server.state()).isEqualTo(Files.readAllLines(stored.resolve("state.txt")));
       assertThat(server.json()).isEqualTo(Files.readString(stored.resolve("state.json")));
       if (!archive.getParent().endsWith("preview-9")) { // That release has no events.
@@ -66,6 +67,8 @@ class StoredLibraryTest {
     }
     try (LibraryServer server = new LibraryServer(stored.resolve(end))) {
       assertThat(server.digest()).as("the digest from today's snapshot").isEqualTo(digest);
+      var _ = server.callOnce("refused", new LibraryCommand.Abort("new", /* isRefused= */ true));
+      assertThat(server.digest()).as("the digest after a refusal").isEqualTo(digest);
     }
   }
 

@@ -4,6 +4,8 @@ package io.quorate.testing.files;
 import io.quorate.model.Bytes;
 import io.quorate.runtime.hook.Rules;
 import io.quorate.runtime.hook.StateMachineHooks;
+import io.quorate.runtime.hook.StrictChecks;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The base of a wrapper, which passes the rules and the refusals of a state machine through. */
@@ -19,6 +21,25 @@ public abstract class WrappedHooks extends StateMachineHooks {
   @Override
   protected boolean hasRules() {
     return wrapped() instanceof StateMachineHooks hooks && hasRules(hooks);
+  }
+
+  @Override
+  protected @Nullable String timeZone() {
+    return wrapped() instanceof StateMachineHooks hooks ? timeZone(hooks) : null;
+  }
+
+  @Override
+  protected void useZoneDifference(Supplier<@Nullable String> difference) {
+    if (wrapped() instanceof StateMachineHooks hooks) {
+      useZoneDifference(hooks, difference);
+    }
+  }
+
+  @Override
+  protected StrictChecks strictChecks() {
+    return wrapped() instanceof StateMachineHooks hooks
+        ? strictChecks(hooks)
+        : super.strictChecks();
   }
 
   @Override

@@ -71,7 +71,7 @@ public record ClusterStatus(
 
   /**
    * Returns whether a server leads and nothing is wrong. An unfinished upgrade is not wrong,
-   * because a rolling upgrade waits for a healthy cluster, and is finished only after it. A
+   * because a rolling upgrade waits for a healthy cluster, whose next leader finishes it. A
    * degraded cluster still serves.
    */
   public boolean isHealthy() {

@@ -3,11 +3,9 @@ package io.quorate.transport.netty.tool;
 
 import static java.util.Objects.requireNonNull;
 
-import io.quorate.MembershipChangeException;
 import io.quorate.UnavailableException;
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientResponse;
-import io.quorate.message.AdminRequest.FinishUpgrade;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.transport.netty.client.AdminCall;
@@ -67,15 +65,6 @@ public final class ToolClient {
   /** Releases a handle of the structures, and returns whether there was one. */
   public CompletableFuture<Boolean> releaseLock(String lock, long fence) {
     return administer(new ClientRequest.ReleaseLock(lock, fence), response -> response.index() > 0);
-  }
-
-  /** Finishes the upgrade of the group; see {@code RaftNode.finishUpgrade}. */
-  public CompletableFuture<Boolean> finishUpgrade() {
-    return client.start(new AdminCall<>(
-        new ClientRequest.Administer(new FinishUpgrade()),
-        response -> true,
-        MembershipChangeException::new,
-        deadline()));
   }
 
   public CompletableFuture<Boolean> hasOtherGroups() {
