@@ -17,7 +17,7 @@ import java.util.List;
 /**
  * Replays a log of preview 9's rules in the new release as if its upgrade had been finished, and
  * notes the commands that would end differently. They are no problem of the release, because the
- * log keeps its rules, but the application will go on sending such commands.
+ * old entries keep their rules, but the application will go on sending such commands.
  */
 final class CurrentRulesCheck {
   private static final int MAX_EXAMPLES = 5;
@@ -71,7 +71,8 @@ final class CurrentRulesCheck {
     release.load(batch, new boolean[batch.size()]);
     List<Outcome> outcomes = release.apply(Slot.SCRATCH).all();
     for (int i = 0; i < outcomes.size(); i++) {
-      if (outcomes.get(i).hasFailed() && ++failed <= MAX_EXAMPLES) {
+      boolean fails = outcomes.get(i).hasFailed() || outcomes.get(i).strictFailure() != 0;
+      if (fails && ++failed <= MAX_EXAMPLES) {
         note(batch, i, "fail");
       } else if (outcomes.get(i).kind() == Outcome.Kind.TAKEN_BACK && ++takenBack <= MAX_EXAMPLES) {
         note(batch, i, "take back");

@@ -246,8 +246,7 @@ public final class Rehearsal {
         results.note("Only group " + history.group() + " of " + source.groups().size()
             + " groups was rehearsed.");
       }
-      try (Launcher launcher =
-          new Launcher(first, second, history.cluster(), stallTimeout, workspace)) {
+      try (Launcher launcher = new Launcher(first, second, history, stallTimeout, workspace)) {
         boolean isBackupAlone = source == null;
         var plan = new RehearsalRun.Plan(
             requireNonNullElse(checkpoints, DEFAULT_CHECKPOINTS),

@@ -30,6 +30,7 @@ final class Replay {
   private final SnapshotComparison snapshots;
   private final List<RestoredTwin> twins;
   private final ReencodingCheck reencoding;
+  private final StrictFailures strictFailures;
   private final DigestPace pace = new DigestPace();
   private final Set<RunningRelease> withDigests = new HashSet<>();
   private final Set<RunningRelease> withoutSnapshots = new HashSet<>();
@@ -55,6 +56,7 @@ final class Replay {
     this.snapshots = new SnapshotComparison(releasePair, releasePair::place);
     this.twins = RestoredTwin.all(releasePair);
     this.reencoding = new ReencodingCheck(releasePair, results);
+    this.strictFailures = new StrictFailures(releasePair.next, results);
   }
 
   /**
@@ -150,6 +152,7 @@ final class Replay {
       if (old.kind() == Outcome.Kind.BROKEN) {
         return releasePair.problem(RehearsalProblem.FAILURE, i, "this command stops every server.");
       }
+      strictFailures.check(batch.get(i), i, next);
       failedInBoth += old.hasFailed() ? 1 : 0;
       opaqueResults += next.kind() == Outcome.Kind.OPAQUE ? 1 : 0;
       if (digests[i] && canCompare(old.digest(), next.digest())) {
@@ -328,8 +331,9 @@ final class Replay {
             + " field, name a codec for the results.";
   }
 
-  /** Notes what could not be compared. */
+  /** Notes what could not be compared, and the sum of the strict checks. */
   void noteGaps(boolean isComplete) {
+    strictFailures.noteCount();
     if (!comparesDigests) {
       results.note("The digests of the two releases were not compared, because a new digest() was"
           + " accepted. Raise digestVersion with this release.");

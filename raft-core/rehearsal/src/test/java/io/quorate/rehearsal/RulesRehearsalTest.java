@@ -22,11 +22,23 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
 class RulesRehearsalTest {
-  /** Adds numbers. It refuses a negative one after it has added it, and the new rules fail 13. */
+  /**
+   * Adds numbers. It refuses a negative one after it has added it, the new rules fail 13, and a
+   * strict check fails 7.
+   */
   static final class Sum extends StateMachineHooks implements StateMachine<String, String> {
     private Rules rules = Rules.CURRENT;
     private long sum;
     private boolean hasTakenBack;
+    private final boolean hasChecks;
+
+    Sum() {
+      this(/* hasChecks= */ true);
+    }
+
+    Sum(boolean hasChecks) {
+      this.hasChecks = hasChecks;
+    }
 
     @Override
     protected void useRules(Rules next) {
@@ -44,6 +56,10 @@ class RulesRehearsalTest {
       long number = Long.parseLong(entry.command());
       if (number == 13 && rules == Rules.CURRENT) {
         throw new IllegalStateException("the field sum is unlucky");
+      }
+      strictChecks().beginAttempt();
+      if (number == 7 && hasChecks && strictChecks().isOn()) {
+        throw strictChecks().fail(new IllegalStateException("the field sum is shared"));
       }
       hasTakenBack = number < 0 && rules == Rules.CURRENT;
       sum += hasTakenBack ? 0 : number;
@@ -68,6 +84,33 @@ class RulesRehearsalTest {
   @TempDir
   private Path data = Path.of("");
 
+  @Test
+  @DisplayName("lists the commands that a strict check would fail, and replays them without it")
+  void strictChecks() throws IOException {
+    Servers.writeLog(data);
+    long index;
+    try (var node = start(new Sum(/* hasChecks= */ false))) {
+      node.propose("105").join();
+      index = node.propose("7").join().index();
+      node.propose("0").join();
+    }
+
+    assertThat(rehearse().notes())
+        .anyMatch(note -> note.startsWith("Entry " + index) && note.contains("sum is shared"))
+        .anyMatch(note -> note.contains("The strict checks would fail 1 "));
+  }
+
+  private RaftNode<String, String> start(Sum sum) throws IOException {
+    var node = RaftNode.builder(sum, Codec.utf8())
+        .transport(new MemoryNetwork().transport(Servers.SELF))
+        .dataDirectory(data)
+        .config(Steady.ALONE)
+        .restart()
+        .start();
+    node.campaign();
+    return node;
+  }
+
   private RehearsalReport rehearse() throws IOException {
     Release release = Release.ofThisJvm()
         .stateMachine(Sum.class.getName())
@@ -86,13 +129,7 @@ class RulesRehearsalTest {
         .anyMatch(note -> note.contains("would fail entry 3") && note.contains("the field sum"))
         .anyMatch(note -> note.contains("would fail 1, and take back the changes of 1"));
 
-    try (var node = RaftNode.builder(new Sum(), Codec.utf8())
-        .transport(new MemoryNetwork().transport(Servers.SELF))
-        .dataDirectory(data)
-        .config(Steady.ALONE)
-        .restart()
-        .start()) {
-      node.campaign();
+    try (var node = start(new Sum())) {
       node.propose("-5").join();
       node.propose("0").join();
     }

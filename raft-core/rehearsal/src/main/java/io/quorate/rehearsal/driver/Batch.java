@@ -67,6 +67,10 @@ final class Batch {
       long timerCalls = replica.timerCalls();
       StringBuilder text = new StringBuilder();
       Outcome outcome = apply(commands.get(i), replica, text);
+      String strictFailure = replica.takeStrictFailure();
+      if (strictFailure != null) {
+        text.insert(0, strictFailure + (text.length() == 0 ? "" : " Without the checks: "));
+      }
       String events = replica.lastEvents();
       described.add(
           events == null || outcome.hasFailed()
@@ -83,7 +87,8 @@ final class Batch {
               outcome.result(),
               events == null ? 0 : hash(events),
               digest,
-              replica.timerCalls() > timerCalls)
+              replica.timerCalls() > timerCalls,
+              strictFailure == null ? 0 : hash(strictFailure))
           .writeTo(out);
     }
     replica.endBatch();

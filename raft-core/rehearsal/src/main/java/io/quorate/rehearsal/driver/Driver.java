@@ -72,6 +72,7 @@ public final class Driver {
 
   private final Map<Slot, Replica> replicas = new EnumMap<>(Slot.class);
   private final String cluster;
+  private final long appliedIndex;
   private final MachineFactory stateMachine;
   private final Batch batch;
   private final Pulse pulse;
@@ -82,6 +83,7 @@ public final class Driver {
     String machine = in.readUTF();
     String codec = in.readUTF();
     String results = in.readUTF();
+    this.appliedIndex = in.readLong();
     requireSupportedRelease();
     this.stateMachine = machine.isEmpty() ? new SpringParts() : new NamedPart(machine);
     Codec<Object> resultCodec = results.isEmpty() ? null : new NamedPart(results).codec();
@@ -251,7 +253,7 @@ public final class Driver {
 
   private Replica open(Slot slot) throws Exception {
     close(slot);
-    replicas.put(slot, new Replica(stateMachine, cluster, pulse));
+    replicas.put(slot, new Replica(stateMachine, cluster, appliedIndex, pulse));
     return replica(slot);
   }
 

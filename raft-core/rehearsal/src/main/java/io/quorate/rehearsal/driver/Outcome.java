@@ -12,8 +12,10 @@ import java.io.IOException;
  * @param events hash of the events, or 0 if the release has none
  * @param digest digest of the state after the command, or 0 if none was asked for
  * @param hasRunTimer whether {@code onTime} was called before the command
+ * @param strictFailure hash of the failure of a strict check, or 0 if there was none
  */
-public record Outcome(Kind kind, long result, long events, long digest, boolean hasRunTimer) {
+public record Outcome(
+    Kind kind, long result, long events, long digest, boolean hasRunTimer, long strictFailure) {
   /** The ways in which a command ends. */
   public enum Kind {
     APPLIED,
@@ -28,7 +30,7 @@ public record Outcome(Kind kind, long result, long events, long digest, boolean 
   }
 
   Outcome(Kind kind, long result) {
-    this(kind, result, 0, 0, false);
+    this(kind, result, 0, 0, false, 0);
   }
 
   public boolean hasFailed() {
@@ -53,10 +55,16 @@ public record Outcome(Kind kind, long result, long events, long digest, boolean 
     out.writeLong(events);
     out.writeLong(digest);
     out.writeBoolean(hasRunTimer);
+    out.writeLong(strictFailure);
   }
 
   public static Outcome read(DataInput in) throws IOException {
     return new Outcome(
-        Kind.valueOf(in.readUTF()), in.readLong(), in.readLong(), in.readLong(), in.readBoolean());
+        Kind.valueOf(in.readUTF()),
+        in.readLong(),
+        in.readLong(),
+        in.readLong(),
+        in.readBoolean(),
+        in.readLong());
   }
 }

@@ -9,6 +9,7 @@ import io.quorate.TimedStateMachine;
 import io.quorate.model.Bytes;
 import io.quorate.runtime.apply.Timers;
 import io.quorate.runtime.hook.StateMachineHooks;
+import io.quorate.runtime.hook.StrictChecks;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
@@ -18,12 +19,18 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.function.Supplier;
 import java.util.zip.InflaterInputStream;
 import org.jspecify.annotations.Nullable;
 
 /** One instance of the state machine, which gets its calls in the order that a server keeps. */
 final class Replica {
   private static final int BUFFER_BYTES = 1 << 16;
+
+  /** Preview 10 lacks the strict checks, and the hooks that have come with them. */
+  private static final boolean HAS_STRICT_CHECKS =
+      Entry.class.getClassLoader().getResource("io/quorate/runtime/hook/StrictChecks.class")
+          != null;
 
   private final StateMachine<Object, Object> machine;
   private final Path directory;
@@ -37,11 +44,12 @@ final class Replica {
   private @Nullable Place open;
 
   private long timerCalls;
+  private @Nullable String strictFailure;
 
   /** The secret of the rules that the state machine has. */
   private Bytes secret = Bytes.EMPTY;
 
-  Replica(MachineFactory factory, String cluster, Pulse pulse)
+  Replica(MachineFactory factory, String cluster, long appliedIndex, Pulse pulse)
       throws IOException, ReflectiveOperationException {
     this.directory = Files.createTempDirectory(Path.of("").toAbsolutePath(), "state");
     this.machine = factory.stateMachine(directory);
@@ -54,6 +62,9 @@ final class Replica {
           + " keeps the state in that directory");
     }
     useRules(Bytes.EMPTY);
+    if (HAS_STRICT_CHECKS) {
+      StateMachineHooks.useReplayEnd(machine, appliedIndex);
+    }
   }
 
   private void useRules(Bytes next) {
@@ -124,7 +135,10 @@ final class Replica {
       }
       open = entry.place();
       timerCalls++;
-      timed.onTime(now);
+      replay("its timer", () -> {
+        timed.onTime(now);
+        return null;
+      });
     }
   }
 
@@ -132,12 +146,36 @@ final class Replica {
   Object apply(LoggedCommand logged, Object command) {
     Place place = logged.place();
     open = place;
-    return machine.apply(new Entry<>(
-        place.index(),
-        place.term(),
-        Instant.ofEpochMilli(logged.time()),
-        command,
-        place.version()));
+    Entry<Object> entry = new Entry<>(
+        place.index(), place.term(), Instant.ofEpochMilli(logged.time()), command, place.version());
+    return replay("it", () -> machine.apply(entry));
+  }
+
+  /** Makes a call as a replay does, which repeats it without the strict checks if they fail it. */
+  private @Nullable Object replay(String subject, Supplier<@Nullable Object> call) {
+    try {
+      return call.get();
+    } catch (Exception e) {
+      if (!HAS_STRICT_CHECKS || StateMachineHooks.strictChecks(machine).failure() == null) {
+        throw e;
+      }
+    }
+    StrictChecks checks = StateMachineHooks.strictChecks(machine);
+    strictFailure = "a strict check would fail " + subject + ": " + checks.failure();
+    checks.setOn(false);
+    try {
+      return call.get();
+    } finally {
+      checks.setOn(true);
+    }
+  }
+
+  /** Returns the last failure of a strict check since the last call of this method, or null. */
+  @Nullable
+  String takeStrictFailure() {
+    String last = strictFailure;
+    strictFailure = null;
+    return last;
   }
 
   /** Returns whether this exception of {@code apply} stops a server. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.rehearsal.process;
 
+import io.quorate.rehearsal.data.History;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,7 +14,7 @@ public final class Launcher implements AutoCloseable {
 
   private final LaunchOptions old;
   private final LaunchOptions next;
-  private final String cluster;
+  private final History history;
   private final Duration stallTimeout;
   private final Workspace workspace;
   private final List<RunningRelease> started = new ArrayList<>();
@@ -21,12 +22,12 @@ public final class Launcher implements AutoCloseable {
   public Launcher(
       LaunchOptions old,
       LaunchOptions next,
-      String cluster,
+      History history,
       Duration stallTimeout,
       Workspace workspace) {
     this.old = old;
     this.next = next;
-    this.cluster = cluster;
+    this.history = history;
     this.stallTimeout = stallTimeout;
     this.workspace = workspace;
   }
@@ -52,7 +53,7 @@ public final class Launcher implements AutoCloseable {
   private RunningRelease start(String name, LaunchOptions launch) throws IOException {
     int hashes = 1 + started.size() * MORE_HASHES;
     RunningRelease release =
-        RunningRelease.start(name, launch, hashes, cluster, stallTimeout, workspace);
+        RunningRelease.start(name, launch, hashes, history, stallTimeout, workspace);
     started.add(release);
     return release;
   }

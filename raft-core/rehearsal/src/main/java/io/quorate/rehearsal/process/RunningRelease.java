@@ -4,6 +4,7 @@ package io.quorate.rehearsal.process;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.model.Bytes;
+import io.quorate.rehearsal.data.History;
 import io.quorate.rehearsal.data.StateFile;
 import io.quorate.rehearsal.driver.LoggedCommand;
 import io.quorate.rehearsal.driver.Outcome;
@@ -62,7 +63,7 @@ public final class RunningRelease implements AutoCloseable {
       String name,
       LaunchOptions launch,
       int hashes,
-      String cluster,
+      History history,
       Duration stallTimeout,
       Workspace workspace)
       throws IOException {
@@ -70,11 +71,12 @@ public final class RunningRelease implements AutoCloseable {
     try {
       jvm = new ChildJvm(name, launch, hashes, workspace);
       List<String> names =
-          List.of(cluster, launch.stateMachine(), launch.codec(), launch.resultCodec());
+          List.of(history.cluster(), launch.stateMachine(), launch.codec(), launch.resultCodec());
       ChildJvm.Writer arguments = out -> {
         for (String each : names) {
           out.writeUTF(each);
         }
+        out.writeLong(history.appliedIndex());
       };
       ChildJvm.Reader<Traits> answer = in -> new Traits(
           in.readInt(), in.readBoolean(), in.readBoolean(), in.readBoolean(), in.readUTF());
