@@ -24,6 +24,11 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations: {summary: "{{ $labels.job }}, {{ $labels.node }}: there is no leader: a majority is down or unreachable"}
+      - alert: QuorateWaitingForVoters
+        expr: raft_findings{kind="waiting-for-voters"} > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.job }}, {{ $labels.node }}: after a restart, the election waits for absent voters"}
       - alert: QuorateNoCluster
         expr: raft_findings{kind="no-cluster"} > 0
         for: 10m

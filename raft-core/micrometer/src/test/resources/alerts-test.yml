@@ -9,6 +9,7 @@ tests:
       - {series: 'raft_findings_age_seconds{job="unreachable", kind="unreachable"}', values: 0+60x20}
       - {series: 'raft_findings{job="loopback", kind="loopback"}', values: 1x20}
       - {series: 'raft_findings{job="no-leader", kind="no-leader"}', values: 1x20}
+      - {series: 'raft_findings{job="waiting-for-voters", kind="waiting-for-voters"}', values: 1x20}
       - {series: 'raft_findings{job="no-cluster", kind="no-cluster"}', values: 1x20}
       - {series: 'raft_findings{job="two-clusters", kind="two-clusters"}', values: 1x20}
       - {series: 'raft_findings{job="majority-lost", kind="majority-lost"}', values: 1x20}
@@ -48,6 +49,7 @@ tests:
           - {labels: '{job="unreachable", alertname="QuorateUnreachable"}', value: 1}
           - {labels: '{job="loopback", alertname="QuorateLoopback"}', value: 1}
           - {labels: '{job="no-leader", alertname="QuorateNoLeader"}', value: 1}
+          - {labels: '{job="waiting-for-voters", alertname="QuorateWaitingForVoters"}', value: 1}
           - {labels: '{job="no-cluster", alertname="QuorateNoCluster"}', value: 1}
           - {labels: '{job="two-clusters", alertname="QuorateTwoClusters"}', value: 1}
           - {labels: '{job="majority-lost", alertname="QuorateMajorityLost"}', value: 1}

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.quorate.model.NodeId;
 import java.time.Duration;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +38,10 @@ public final class RaftConfig {
     requirePositive("maxCommandBytes", values.maxCommandBytes);
     requirePositive("digestVersion", values.digestVersion);
     requireNonNull(values.snapshots, "snapshots");
+    if (values.restartWait != null && values.restartWait.isNegative()) {
+      throw new IllegalArgumentException(
+          "restartWait is " + values.restartWait + ", must not be negative");
+    }
     if (values.heartbeatInterval.compareTo(values.electionTimeout) >= 0) {
       throw new IllegalArgumentException("heartbeatInterval ("
           + values.heartbeatInterval.toMillis()
@@ -123,6 +128,11 @@ public final class RaftConfig {
     return values.maxApplyStall;
   }
 
+  /** Returns the {@linkplain Builder#restartWait wait after a restart}, if it was set. */
+  public Optional<Duration> restartWait() {
+    return Optional.ofNullable(values.restartWait);
+  }
+
   /** Returns whether a server starts elections by itself. */
   public boolean electionTimers() {
     return values.electionTimers;
@@ -190,6 +200,7 @@ public final class RaftConfig {
         + ", cacheBytes=" + values.cacheBytes
         + ", maxWriteStall=" + values.maxWriteStall
         + ", maxApplyStall=" + values.maxApplyStall
+        + ", restartWait=" + values.restartWait
         + ", electionTimers=" + values.electionTimers
         + ", leaseReads=" + values.leaseReads
         + ", maxClockDrift=" + values.maxClockDrift
@@ -214,6 +225,7 @@ public final class RaftConfig {
     private int maxCommandBytes = 8 << 20;
     private Duration maxWriteStall = Duration.ofSeconds(5);
     private Duration maxApplyStall = Duration.ofSeconds(5);
+    private @Nullable Duration restartWait;
     private boolean electionTimers = true;
     private boolean leaseReads = false;
     private boolean thriftyReplication = true;
@@ -432,6 +444,21 @@ public final class RaftConfig {
     }
 
     /**
+     * Sets for how long after this server's start an election that needs its vote waits for absent
+     * voters. This server may have forgotten acknowledged writes that only they have, because its
+     * disk may be an older copy or may have lost its last write. The wait ends as soon as a leader
+     * has confirmed this server's log. Default: six election timeouts, and five minutes after a
+     * start that has dropped a torn write. A value replaces both defaults.
+     *
+     * <p>{@link Duration#ZERO} turns the wait off. With {@code ChronoUnit.FOREVER.getDuration()}, a
+     * cluster whose servers have all stopped elects no leader until all voters have returned.
+     */
+    public Builder restartWait(Duration value) {
+      restartWait = requireNonNull(value, "restartWait");
+      return this;
+    }
+
+    /**
      * Sets whether this server starts an election when it hears no leader. Default: true.
      *
      * <p>Set it to false if something outside the cluster chooses the leader, by
@@ -506,6 +533,7 @@ public final class RaftConfig {
       copy.maxCommandBytes = maxCommandBytes;
       copy.maxWriteStall = maxWriteStall;
       copy.maxApplyStall = maxApplyStall;
+      copy.restartWait = restartWait;
       copy.electionTimers = electionTimers;
       copy.leaseReads = leaseReads;
       copy.thriftyReplication = thriftyReplication;

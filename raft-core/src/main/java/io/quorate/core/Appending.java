@@ -19,6 +19,7 @@ record Appending(NodeState state, AppendResponses answers, RelayLearner relay) {
   void onAppendEntries(AppendEntries request) {
     follow(request.from());
     state.admission.onAppendEntries(request);
+    state.restartWait.onAppendEntries(request);
     EntryId previous = request.previous();
     // Entries up to the base of the log are committed, so they are the same on all servers (R4).
     if (previous.index() >= state.log.base().index() && !state.log.holds(previous)) {
@@ -34,6 +35,7 @@ record Appending(NodeState state, AppendResponses answers, RelayLearner relay) {
     state.commitTo(Math.min(request.leaderCommit(), verified));
     answers.accept(request, Math.max(verified, relay.verified()));
     relay.onLeader();
+    state.restartWait.onMatched(verified, state.currentTerm);
     state.admission.onMatched(verified, state.log.configurationIndex());
   }
 

@@ -5,6 +5,7 @@ import io.quorate.core.Role.Candidate;
 import io.quorate.core.Role.Follower;
 import io.quorate.core.Role.Leader;
 import io.quorate.core.Role.PreCandidate;
+import io.quorate.core.quorum.Quorum.Vote;
 import io.quorate.core.quorum.VoteTally;
 import io.quorate.message.PreVote;
 import io.quorate.message.PreVoteResponse;
@@ -125,8 +126,11 @@ final class Election {
 
   /** Starts an election because the leader transfers its leadership to this server (§3.10). */
   void onTimeoutNow(TimeoutNow request) {
-    // There is no pre-vote here: the next heartbeat of the old leader would end it (P9).
-    if (mayCampaign() && request.from().equals(state.role.leader())) {
+    // There is no pre-vote here: the next heartbeat of the old leader would end it (P9). An
+    // unconfirmed server may have forgotten entries that the leader still takes for stored (E32).
+    if (mayCampaign()
+        && request.from().equals(state.role.leader())
+        && state.restartWait.isConfirmed()) {
       state.timer.restart();
       campaign(true);
     }
@@ -163,14 +167,19 @@ final class Election {
     PreCandidate preCandidate = new PreCandidate(new VoteTally());
     state.become(preCandidate);
     preCandidate.tally().count(state.self, true);
+    state.restartWait.onPreElection();
     askForPreVotes(preCandidate);
     onPreVoteCounted(preCandidate);
   }
 
   private void askForPreVotes(PreCandidate preCandidate) {
     askAgainAt = state.now + 2 * state.options.heartbeatInterval();
+    // A server that waits although it has a quorum also needs the voters that have refused.
+    boolean needsAll = preCandidate.tally().outcome(state.configuration()) == Vote.WON;
     for (NodeId voter : state.otherVoters()) {
-      if (!preCandidate.tally().contains(voter)) {
+      if (needsAll
+          ? !state.restartWait.hasGranted(voter)
+          : !preCandidate.tally().contains(voter)) {
         state.send(
             new PreVote(state.logId, state.self, voter, state.currentTerm + 1, state.log.last()));
       }
@@ -187,6 +196,7 @@ final class Election {
       onElectionDeadline();
     } else if (state.role instanceof PreCandidate preCandidate && state.now - askAgainAt >= 0) {
       askForPreVotes(preCandidate);
+      onPreVoteCounted(preCandidate); // The wait for a restarted voter may have ended.
     } else if (state.role instanceof Candidate candidate && state.now >= askAgainAt) {
       askAgain(candidate);
     } else if (state.now >= state.removalDeadline()) {
@@ -260,9 +270,11 @@ final class Election {
     voteHints.note(response.from(), response.diskId());
     if (response.granted()) {
       if (state.role instanceof PreCandidate preCandidate
-          && response.term() == state.currentTerm + 1
-          && state.configuration().acceptsDisk(response.from(), response.diskId())) {
-        preCandidate.tally().count(response.from(), true);
+          && response.term() == state.currentTerm + 1) {
+        if (state.configuration().acceptsDisk(response.from(), response.diskId())) {
+          preCandidate.tally().count(response.from(), true);
+          state.restartWait.onGranted(response.from(), response.unconfirmedNanos());
+        }
         onPreVoteCounted(preCandidate);
       }
     } else if (response.term() > state.currentTerm) {
@@ -279,8 +291,10 @@ final class Election {
   private void onPreVoteCounted(PreCandidate preCandidate) {
     switch (preCandidate.tally().outcome(state.configuration())) {
       case WON -> {
-        state.timer.restart();
-        campaign(false);
+        if (state.restartWait.allowsElection(voteHints.lostDisks())) {
+          state.timer.restart();
+          campaign(false);
+        }
       }
       case LOST -> state.become(new Follower(null));
       case PENDING -> {}

@@ -23,6 +23,7 @@ record LeaderLog(NodeState state, LeadershipTransfer transfer, FullDisks fullDis
     Leader leader = new Leader(state);
     followMembers(leader);
     state.become(leader);
+    state.restartWait.onElected();
     state.applyStall.onElected(state.now);
     state.clocks.onElected(state.configuration(), state.now);
     // Entries of earlier terms commit only together with one of this term (§3.6.2), and before that

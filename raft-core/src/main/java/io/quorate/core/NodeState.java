@@ -104,6 +104,7 @@ final class NodeState implements ElectionTimer.Server {
   final LastAdmission admission = new LastAdmission();
   final QuiescentFollower quiescentFollower = new QuiescentFollower(this);
 
+  final RestartWait restartWait;
   final ApplyStallDetector applyStall;
   final DigestLocalStatus digestStatus;
 
@@ -153,6 +154,7 @@ final class NodeState implements ElectionTimer.Server {
           + " Remove this server from the cluster and add it again with an empty disk");
     }
     this.contact = new LeaderContact(now + recovered.hardState().promiseNanos());
+    this.restartWait = new RestartWait(self, options, log, this);
     this.applyStall = new ApplyStallDetector(options.maxApplyStall());
     this.digestStatus = new DigestLocalStatus(this);
     this.clocks = new ClusterClock(self, recovered.hardState().entryTime(), now);
@@ -330,6 +332,7 @@ final class NodeState implements ElectionTimer.Server {
     currentTerm = term;
     votedFor = null;
     timer.onNewTerm();
+    restartWait.onNewTerm();
   }
 
   /** Follows a fork of the log. The term of the fork may be lower than the current one. */
@@ -342,6 +345,7 @@ final class NodeState implements ElectionTimer.Server {
     }
     contact.forget();
     timer.onNewFork();
+    restartWait.onNewTerm();
     removedAt = 0;
   }
 

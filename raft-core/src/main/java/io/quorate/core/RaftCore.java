@@ -592,7 +592,8 @@ public final class RaftCore {
         clocks,
         voteResponseHints.lostDisks(),
         agreement.open(),
-        state.applyStall.undoneCommand());
+        state.applyStall.undoneCommand(),
+        state.restartWait.awaited());
   }
 
   /** Returns the latest time of all entries, in milliseconds since 1970. */

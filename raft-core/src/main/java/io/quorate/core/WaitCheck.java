@@ -166,7 +166,8 @@ final class WaitCheck {
   private boolean wantsElection() {
     return state.contact.distrusts(state.currentTerm)
         && !state.contact.isPromised(state.now)
-        && !state.hasLostDisk();
+        && !state.hasLostDisk()
+        && state.restartWait.isConfirmed();
   }
 
   private void ask(Stance stance) {

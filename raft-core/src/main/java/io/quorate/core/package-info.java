@@ -69,8 +69,8 @@
  * </pre>
  *
  * <p>Smaller topics are the time of entries ({@link ClusterClock}), servers that return with an
- * empty disk ({@link FollowerDiskIdentity}, {@link WipedMemberRejoin}), and a leader that should
- * give way ({@link SelfCheck}).
+ * empty disk ({@link FollowerDiskIdentity}, {@link WipedMemberRejoin}) or an older one
+ * ({@link RestartWait}), and a leader that should give way ({@link SelfCheck}).
  *
  * <h2>Subpackages and tests</h2>
  *

@@ -20,6 +20,7 @@ import io.quorate.spi.LogOutline;
 import io.quorate.spi.LogOutline.Step;
 import io.quorate.spi.LogStorage;
 import io.quorate.spi.LogWrite;
+import io.quorate.spi.disk.TornWrite;
 import io.quorate.text.FileDescriptors;
 import io.quorate.text.FileErrors;
 import java.io.IOException;
@@ -27,6 +28,7 @@ import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -359,6 +361,11 @@ public final class SegmentLog implements LogStorage {
     } finally {
       writing.unlock();
     }
+  }
+
+  @Override
+  public Optional<Instant> tornWriteAt() {
+    return Optional.ofNullable(mark.tornWrite()).map(TornWrite::at);
   }
 
   @Override

@@ -132,7 +132,10 @@ public final class NodeStarter {
           settings.group(),
           restored.start(),
           settings.config().digestVersion());
+      long tornWriteWait = RestartWaits.afterTornWrite(
+          settings.config(), shared.resources.storage(), shared.workers.clockMillis());
       CoreOptions coreOptions = options.with(changed -> {
+        changed.restartWait = Math.max(changed.restartWait, tornWriteWait);
         changed.witness = settings.isWitness();
         SnapshotPolicy policy = settings.config().snapshots();
         changed.copiesForNewMembers = settings.stateMachine() instanceof DurableStateMachine;
@@ -227,6 +230,7 @@ public final class NodeStarter {
           options.maxBatchBytes = config.maxBatchBytes();
           options.cacheBytes = config.cacheBytes();
           options.electionTimers = config.electionTimers();
+          options.restartWait = RestartWaits.usual(config);
           options.raiseVersion = config.automaticVersion();
           options.relayFrom = config.copyFrom();
           options.leaseShare = config.leaseReads() ? leaseShare(config.maxClockDrift()) : 0;

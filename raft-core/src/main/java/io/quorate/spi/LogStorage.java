@@ -6,6 +6,7 @@ import io.quorate.model.GroupId;
 import io.quorate.model.LogEntry;
 import io.quorate.model.RecoveredLog;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -129,6 +130,16 @@ public interface LogStorage extends AutoCloseable {
    * room while a file is missing. A storage that wraps another one should pass this method on.
    */
   default Optional<String> missingFile() {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the time of the last opening that removed a torn write, also if the storage has been
+   * opened again since. Such a write may in truth have been acknowledged and then damaged, so
+   * elections wait longer for the other voters; see {@code RaftConfig.Builder.restartWait}. A
+   * storage that wraps another one should pass this method on.
+   */
+  default Optional<Instant> tornWriteAt() {
     return Optional.empty();
   }
 

@@ -23,6 +23,7 @@ public enum FindingKind {
   UNREACHABLE("unreachable"),
   LOOPBACK("loopback"),
   NO_LEADER("no-leader", GRAVE, NAMES_GROUP, EXPLAINS_TIMEOUTS),
+  WAITING_FOR_VOTERS("waiting-for-voters", NAMES_GROUP, EXPLAINS_TIMEOUTS),
   NO_CLUSTER("no-cluster", EXPLAINS_TIMEOUTS),
   TWO_CLUSTERS("two-clusters", GRAVE),
   MAJORITY_LOST("majority-lost", GRAVE, EXPLAINS_TIMEOUTS),

@@ -146,6 +146,16 @@ class WaitCheckTest {
     assertThat(answerTo(Signal.CHALLENGE, 1)).isEqualTo(Signal.SERVING);
   }
 
+  @Test
+  @DisplayName("E32: a follower whose log is unconfirmed helps to replace no leader")
+  void unconfirmed() {
+    server = start(voters(A, B, C), options -> options.restartWait = 100 * T);
+    server.receiveAppend(B, 1, new EntryId(5, 1), 0);
+    append(1, "x");
+    assertThat(questionAfter(6)).isEqualTo(Signal.WAITING);
+    assertThat(answerTo(Signal.CHALLENGE, 1)).isEqualTo(Signal.WAITING_TOO);
+  }
+
   private boolean tellsFormerLeader() {
     server.receiveAppend(C, 1, EntryId.NONE, 0);
     return only(Effect.SendCheck.class, server.settle()).stream()

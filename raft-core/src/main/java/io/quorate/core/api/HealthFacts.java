@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param openCommand command for which this leader lacks the opinions of other servers, or null
  * @param undoneCommand index of a command that the state contains although it counts as failed, or
  *     0
+ * @param awaited voters for which this server's election waits, or null
  */
 public record HealthFacts(
     long applyingSince,
@@ -31,4 +32,5 @@ public record HealthFacts(
     Map<NodeId, Long> clocks,
     List<NodeId> lostDisks,
     @Nullable FailedCommandOpen openCommand,
-    long undoneCommand) {}
+    long undoneCommand,
+    @Nullable AwaitedVoters awaited) {}

@@ -4,6 +4,7 @@ package io.quorate.log.files;
 import io.quorate.model.UnknownFormatException;
 import io.quorate.spi.StorageDirectory;
 import io.quorate.spi.disk.DirectorySearch;
+import io.quorate.spi.disk.TornWrite;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * this number can be removed, but an incomplete batch up to this number is damage.
  *
  * <pre>
- *   magic (4)  batch (8)  crc (4)
+ *   magic (4)  batch (8)  crc (4)  optionally a {@link TornWrite}
  * </pre>
  */
 public final class AcknowledgedMark implements AutoCloseable {
@@ -43,6 +44,7 @@ public final class AcknowledgedMark implements AutoCloseable {
   private final ByteBuffer buffer = ByteBuffer.allocateDirect(BYTES);
   private final CRC32C crc = new CRC32C();
   private long batch;
+  private @Nullable TornWrite tornWrite;
 
   /** Identity of the open file; see {@link LogFiles#identity}. */
   private @Nullable Object identity;
@@ -72,6 +74,9 @@ public final class AcknowledgedMark implements AutoCloseable {
     AcknowledgedMark mark = new AcknowledgedMark(file);
     try {
       mark.read(files.path(FILE));
+      ByteBuffer note = ByteBuffer.allocate(TornWrite.BYTES);
+      file.read(note, BYTES);
+      mark.tornWrite = TornWrite.read(note);
       mark.identity = files.identity(FILE);
       return mark;
     } catch (IOException e) {
@@ -139,6 +144,20 @@ public final class AcknowledgedMark implements AutoCloseable {
     if (durable > batch) {
       batch = durable;
       write();
+    }
+  }
+
+  /** Returns the last torn write that an opening has dropped, or null. */
+  public @Nullable TornWrite tornWrite() {
+    return tornWrite;
+  }
+
+  /** Durably notes the remains of a batch at this place, unless they are known already. */
+  public void noteTornWrite(LogFiles files, long place) throws IOException {
+    if (tornWrite == null || tornWrite.place() != place) {
+      tornWrite = TornWrite.report(files.path(""), place, files.clockMillis());
+      file.write(tornWrite.toBytes(), BYTES);
+      file.sync();
     }
   }
 

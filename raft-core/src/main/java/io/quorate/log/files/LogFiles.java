@@ -44,6 +44,11 @@ public interface LogFiles extends AutoCloseable {
   /** Returns the space that the server needs for other files on the same disk. */
   long reservedBytes();
 
+  /** Returns the wall clock in milliseconds since 1970. */
+  default long clockMillis() {
+    return System.currentTimeMillis();
+  }
+
   /** Returns the full path of a file, for messages. */
   String path(String name);
 

@@ -27,15 +27,16 @@ import java.nio.BufferUnderflowException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the newest segment when the log is opened, and finds the end of the log. The segment begins
  * with the state of each group, so the older segments are not necessary. {@link SegmentVerifier}
  * reads them later.
  *
- * <p>A crash can leave an incomplete batch at the end. This batch was never acknowledged, so the
- * log ends before it. But a batch that is not whole was acknowledged, and the log is damaged, if
- * one of these conditions holds:
+ * <p>A crash can leave an incomplete batch at the end. The log ends before it, and notes that,
+ * because a last batch that was acknowledged and then damaged can look the same. But a batch that
+ * is not whole was acknowledged, and the log is damaged, if one of these conditions holds:
  *
  * <ul>
  *   <li>A record of a later batch follows, in the same segment or in a later one.
@@ -70,6 +71,7 @@ public final class LogReplay {
    *     which contain no whole batch
    * @param lastBatchAt offset of the last whole batch
    * @param canContinue whether the next batch can follow the last one in the same segment
+   * @param torn last segment that contains the remains of a batch, or null
    */
   public record Result(
       LogIndex index,
@@ -77,7 +79,8 @@ public final class LogReplay {
       long nextBatch,
       List<SegmentEnd> ends,
       long lastBatchAt,
-      boolean canContinue) {
+      boolean canContinue,
+      @Nullable SegmentName torn) {
     /** Returns the segments that the log needs, in order. */
     public List<SegmentName> inUse() {
       List<SegmentName> needed = new ArrayList<>(header.earlier());
@@ -113,7 +116,13 @@ public final class LogReplay {
     LogReplay replay = new LogReplay(files);
     replay.read(segment);
     return new Result(
-        replay.index, replay.header, replay.nextBatch, replay.ends, replay.lastBatchAt, false);
+        replay.index,
+        replay.header,
+        replay.nextBatch,
+        replay.ends,
+        replay.lastBatchAt,
+        false,
+        null);
   }
 
   private void read(SegmentName segment) throws IOException {
@@ -177,19 +186,20 @@ public final class LogReplay {
   }
 
   private Result finish(long acknowledged) throws IOException {
-    boolean canContinue = ends.size() == 1 && ends.get(0).offset() > 0;
+    SegmentName torn = null;
     for (SegmentEnd end : ends) {
       Rest rest = end.rest(files, nextBatch);
       if (rest.later() != null) {
         throw end.damage(
             files, index, "intact writes follow", DamagedEntryLocator.firstOf(rest.later()));
       }
-      canContinue &= rest.isUnused();
+      torn = rest.isUnused() ? torn : end.segment();
     }
     if (acknowledged >= nextBatch) {
       throw missingEnd();
     }
-    return new Result(index, header, nextBatch, ends, lastBatchAt, canContinue);
+    boolean canContinue = torn == null && ends.size() == 1 && ends.get(0).offset() > 0;
+    return new Result(index, header, nextBatch, ends, lastBatchAt, canContinue, torn);
   }
 
   /** Returns an exception for the first end that is not simply the end of a file. */

@@ -48,6 +48,10 @@ public record OpenedLog(
   public static OpenedLog open(LogFiles files, AcknowledgedMark mark) throws IOException {
     List<SegmentName> all = SegmentName.among(files.names());
     LogReplay.Result replay = read(files, all, mark.batch());
+    if (replay.torn() != null) {
+      // The next steps erase the evidence.
+      mark.noteTornWrite(files, replay.torn().life() + replay.nextBatch());
+    }
     if (mark.batch() < replay.nextBatch() - 1) {
       secureLastBatch(files, replay);
       mark.advance(replay.nextBatch() - 1);

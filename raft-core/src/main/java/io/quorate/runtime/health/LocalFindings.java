@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.health;
 
+import io.quorate.core.api.AwaitedVoters;
 import io.quorate.core.api.Backlog;
 import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.FailedCommandOpen;
@@ -27,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 final class LocalFindings {
   /** Longest time for which a command may take without being a problem. */
   private static final long APPLY_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  /** A longer wait counts as endless. */
+  private static final long ENDLESS_NANOS = TimeUnit.DAYS.toNanos(3_650);
 
   private static final String MAJORITY_LOST =
       "follow \"The majority is lost\" in docs/operate/recovery.md.";
@@ -165,6 +169,21 @@ final class LocalFindings {
                 : "Start the missing servers, or check the network.")
             + " A quorum must run."
             + (status.last().index() == 0 ? "" : " If their disks are lost, " + MAJORITY_LOST));
+  }
+
+  /** Returns the finding of a node whose election waits for voters that may have a better log. */
+  Finding awaitsVoters(CoreStatus status, AwaitedVoters awaited) {
+    String names = FindingTexts.names(awaited.voters());
+    return finding(
+        FindingKind.WAITING_FOR_VOTERS,
+        status,
+        nameOf(status.self()) + " waits for " + names
+            + (awaited.nanos() > ENDLESS_NANOS
+                ? " without a time limit"
+                : " for another " + FindingTexts.time(awaited.nanos()))
+            + ", because a restarted voter may have lost acknowledged writes.",
+        "Start " + names + ", or check the network. To elect a leader now and risk those writes,"
+            + " restart the running servers with restartWait=0.");
   }
 
   private Finding stuck(CoreStatus status, HealthFacts healthFacts, long begunIndex, long now) {

@@ -134,6 +134,10 @@ public final class NodeHealth {
     if (problem != null) {
       findings.add(0, problem);
     }
+    // Servers that start together wait for each other for a moment, which is no problem.
+    if (healthFacts.awaited() != null && leader.missingFor() >= 2 * electionTimeout) {
+      findings.add(0, localFindings.awaitsVoters(status, healthFacts.awaited()));
+    }
     addLasting(status, healthFacts, findings);
     boolean isLive = remedy != Remedy.RESTART && remedy != Remedy.RESTART_OR_SKIP;
     String waitsFor = waitsFor(status, noMember, localFindings.isStuck(healthFacts, now));

@@ -55,7 +55,7 @@ class LocalFindingsTest {
     LocalFindings localFindings = new LocalFindings(
         GroupId.FIRST, 1, TimeUnit.SECONDS.toNanos(10), server -> "not connected");
     HealthFacts healthFacts =
-        new HealthFacts(Long.MAX_VALUE, 7, Map.of(), Map.of(), List.of(), null, 0);
+        new HealthFacts(Long.MAX_VALUE, 7, Map.of(), Map.of(), List.of(), null, 0, null);
     assertThat(localFindings.isStuck(healthFacts, 7)).isFalse();
     assertThat(localFindings.isStuck(healthFacts, 6 + TimeUnit.SECONDS.toNanos(5)))
         .isFalse();

@@ -87,8 +87,8 @@ class MemberFindingsTest {
             List.of(A), List.of(), List.of(B, C), List.of())
         .withDetails(new TreeMap<>(Map.of(B, empty, C, empty)));
     CoreStatus status = leader(restored, 9, follower(B, 0, 0), follower(C, 0, 9 * SECOND));
-    HealthFacts healthFacts =
-        new HealthFacts(Long.MAX_VALUE, Long.MAX_VALUE, Map.of(), Map.of(), List.of(), null, 0);
+    HealthFacts healthFacts = new HealthFacts(
+        Long.MAX_VALUE, Long.MAX_VALUE, Map.of(), Map.of(), List.of(), null, 0, null);
     assertThat(members.find(status, healthFacts, DigestVerdicts.NONE, 9 * SECOND))
         .extracting(Finding::toString)
         .containsExactly(
@@ -102,7 +102,7 @@ class MemberFindingsTest {
   @DisplayName("reports a member that lacks entries and receives none for half a minute")
   void behind() {
     HealthFacts stuck = new HealthFacts(
-        Long.MAX_VALUE, Long.MAX_VALUE, Map.of(B, 5L), Map.of(), List.of(), null, 0);
+        Long.MAX_VALUE, Long.MAX_VALUE, Map.of(B, 5L), Map.of(), List.of(), null, 0, null);
     for (int second = 10; second < 40; second++) {
       long now = second * SECOND;
       assertThat(find(leader(40_119, follower(B, 7, now)), stuck, now)).isEmpty();
@@ -116,7 +116,7 @@ class MemberFindingsTest {
     assertThat(find(
             status,
             new HealthFacts(
-                Long.MAX_VALUE, Long.MAX_VALUE, Map.of(B, now), Map.of(), List.of(), null, 0),
+                Long.MAX_VALUE, Long.MAX_VALUE, Map.of(B, now), Map.of(), List.of(), null, 0, null),
             now))
         .isEmpty();
   }
@@ -125,7 +125,7 @@ class MemberFindingsTest {
   @DisplayName("of two clocks, nobody knows which one is wrong")
   void twoClocks() {
     HealthFacts healthFacts = new HealthFacts(
-        Long.MAX_VALUE, Long.MAX_VALUE, Map.of(), Map.of(B, -60_000L), List.of(), null, 0);
+        Long.MAX_VALUE, Long.MAX_VALUE, Map.of(), Map.of(B, -60_000L), List.of(), null, 0, null);
     assertThat(find(leader(7, follower(B, 7, 0)), healthFacts, 0))
         .containsExactly("The clocks of a and b differ by 60 s.");
   }
@@ -134,8 +134,8 @@ class MemberFindingsTest {
   @DisplayName("the members of a silent group count as running while their servers send heartbeats")
   void silentGroup() {
     CoreStatus silent = leader(7, follower(B, 7, Long.MAX_VALUE), follower(C, 7, Long.MAX_VALUE));
-    HealthFacts healthFacts =
-        new HealthFacts(Long.MAX_VALUE, Long.MAX_VALUE, Map.of(), Map.of(), List.of(), null, 0);
+    HealthFacts healthFacts = new HealthFacts(
+        Long.MAX_VALUE, Long.MAX_VALUE, Map.of(), Map.of(), List.of(), null, 0, null);
     long now = 100 * SECOND;
     contacts.add(B, now - SECOND, 0);
     contacts.add(C, now - 40 * SECOND, 0);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.storage.rocksdb;
 
+import io.quorate.spi.disk.TornWrite;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A file that contains the number of the newest acknowledged operation. If a database ends before
@@ -20,7 +22,7 @@ import java.util.zip.CRC32C;
  * after this number can be removed, but an incomplete batch before it is damage.
  *
  * <pre>
- *   magic (4)  sequence number (8)  crc (4)
+ *   magic (4)  sequence number (8)  crc (4)  optionally a {@link TornWrite}
  * </pre>
  */
 final class AcknowledgedMark implements AutoCloseable {
@@ -32,6 +34,7 @@ final class AcknowledgedMark implements AutoCloseable {
   private final ByteBuffer buffer = ByteBuffer.allocateDirect(BYTES);
   private final CRC32C crc = new CRC32C();
   private long sequence;
+  private @Nullable TornWrite tornWrite;
 
   private AcknowledgedMark(FileChannel channel, long sequence) {
     this.channel = channel;
@@ -77,6 +80,9 @@ final class AcknowledgedMark implements AutoCloseable {
         || buffer.getInt(CRC_AT) != checksum()) {
       throw new IOException(file + " is damaged: the newest acknowledged operation is unknown");
     }
+    ByteBuffer note = ByteBuffer.allocate(TornWrite.BYTES);
+    while (note.hasRemaining() && channel.read(note, BYTES + note.position()) >= 0) {}
+    tornWrite = TornWrite.read(note);
     return buffer.getLong(4);
   }
 
@@ -95,6 +101,23 @@ final class AcknowledgedMark implements AutoCloseable {
     buffer.putInt(checksum()).flip();
     while (buffer.hasRemaining()) {
       channel.write(buffer, buffer.position());
+    }
+  }
+
+  /** Returns the last torn write that an opening has dropped, or null. */
+  @Nullable
+  TornWrite tornWrite() {
+    return tornWrite;
+  }
+
+  /** Durably notes the remains of a batch at this place, unless they are known already. */
+  void noteTornWrite(Path directory, long place) throws IOException {
+    if (tornWrite == null || tornWrite.place() != place) {
+      tornWrite = TornWrite.report(directory.toString(), place, System.currentTimeMillis());
+      for (ByteBuffer note = tornWrite.toBytes(); note.hasRemaining(); ) {
+        channel.write(note, BYTES + note.position());
+      }
+      channel.force(false);
     }
   }
 

@@ -5,11 +5,13 @@ import io.quorate.spi.StorageDirectory;
 import io.quorate.spi.disk.DirectorySearch;
 import io.quorate.spi.disk.DiskLayout;
 import io.quorate.spi.disk.PrivateFiles;
+import io.quorate.spi.disk.TornWrite;
 import io.quorate.text.FileErrors;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -141,6 +143,17 @@ final class DataDirectory implements AutoCloseable {
   /** Returns the number of the newest acknowledged operation. */
   long acknowledged() {
     return mark == null ? 0 : mark.sequence();
+  }
+
+  /** Records the remains of a batch at this place. A new database has acknowledged nothing. */
+  void noteTornWrite(long place) throws IOException {
+    if (mark != null) {
+      mark.noteTornWrite(path, place);
+    }
+  }
+
+  Optional<Instant> tornWriteAt() {
+    return Optional.ofNullable(mark).map(AcknowledgedMark::tornWrite).map(TornWrite::at);
   }
 
   /** Records that the database is complete. From now on a missing database is an error. */

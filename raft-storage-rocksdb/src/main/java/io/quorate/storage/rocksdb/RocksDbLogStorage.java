@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -143,7 +144,7 @@ public final class RocksDbLogStorage implements LogStorage {
       DataDirectory directory, RocksDbOptions options, LogConversion.Steps steps)
       throws IOException {
     ManifestInspection.inspect(directory.database());
-    long logged = WalInspection.inspect(directory.database(), directory.acknowledged());
+    long logged = WalInspection.inspect(directory);
     NativeLibrary.load(directory.path());
     Database database = Database.open(directory.database(), options, directory.isNew());
     try {
@@ -353,6 +354,11 @@ public final class RocksDbLogStorage implements LogStorage {
     } finally {
       openness.readLock().unlock();
     }
+  }
+
+  @Override
+  public Optional<Instant> tornWriteAt() {
+    return directory.tornWriteAt();
   }
 
   @Override

@@ -58,6 +58,9 @@ final class WalInspection implements WalReader.Sink {
   /** Unreadable record that may still turn out to be an incomplete end. */
   private @Nullable Damage damage;
 
+  /** Number of the file and offset of the last unreadable record, in one number. */
+  private long lastDamageAt;
+
   /**
    * An unreadable record.
    *
@@ -73,22 +76,26 @@ final class WalInspection implements WalReader.Sink {
   }
 
   /**
-   * Reads the whole write-ahead log.
+   * Reads the whole write-ahead log. Notes an incomplete end in the directory, because RocksDB will
+   * erase it.
    *
-   * @param database directory of the database, which need not exist
-   * @param acknowledged number of the newest operation that is known to be acknowledged
+   * @param directory directory of the log, whose database need not exist
    * @return number of the last operation in the log, or -1 if there is none. The recovered database
    *     must contain this operation.
    * @throws IOException if acknowledged operations are damaged; a {@link CorruptLogException} if
    *     the group is known
    */
-  static long inspect(Path database, long acknowledged) throws IOException {
-    WalInspection inspection = new WalInspection(database, acknowledged);
+  static long inspect(DataDirectory directory) throws IOException {
+    Path database = directory.database();
+    WalInspection inspection = new WalInspection(database, directory.acknowledged());
     for (Path file : walFiles(database)) {
       inspection.file = file;
       WalReader.read(file, number(file), inspection);
     }
     inspection.judgeEnd();
+    if (inspection.damage != null) {
+      directory.noteTornWrite(inspection.lastDamageAt);
+    }
     return inspection.lastSequence;
   }
 
@@ -134,6 +141,7 @@ final class WalInspection implements WalReader.Sink {
 
   @Override
   public void damage(long offset, byte[] suspect) {
+    lastDamageAt = (number(file) << Integer.SIZE) + offset;
     if (damage == null) {
       long sequence = BatchReader.isBatch(suspect) ? BatchReader.firstSequence(suspect) : -1;
       damage = new Damage(file, offset, sequence, BatchReader.brokenPut(suspect).orElse(null));

@@ -26,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -151,6 +152,36 @@ class WalDamageTest {
       Files.write(newestWal(damaged), bytes);
 
       verify(damaged, LAST);
+    }
+  }
+
+  @Test
+  void remembersWhenItDroppedADamagedEnd() throws IOException {
+    Path interrupted = logWithUnacknowledgedEnd();
+    flip(newestWal(interrupted), find(newestWal(interrupted), payload(LAST + 1)));
+    Instant at;
+    try (LogStorage storage = RocksDbLogStorage.open(interrupted)) {
+      at = storage.tornWriteAt().orElseThrow();
+    }
+    for (int index = LAST + 1; index <= LAST + 2; index++) {
+      try (LogStorage storage = RocksDbLogStorage.open(interrupted)) {
+        assertThat(storage.tornWriteAt()).contains(at);
+        append(storage, index);
+      }
+    }
+  }
+
+  @Test
+  void takesNoWholeLogForTorn() throws IOException {
+    for (int start = 0; start < 3; start++) {
+      try (LogStorage storage =
+          RocksDbLogStorage.open(temporary.resolve("reused"), null, TestLogs.TINY)) {
+        assertThat(storage.tornWriteAt()).isEmpty();
+        for (int i = 1; i <= 150; i++) {
+          Bytes payload = Bytes.wrap(new byte[2_000 - i]);
+          append(storage, G, new LogEntry(150 * start + i, 1, EntryKind.COMMAND, payload));
+        }
+      }
     }
   }
 

@@ -53,6 +53,7 @@ final class SettingTable {
       config("cacheBytes", Parse::bytes, RaftConfig.Builder::cacheBytes),
       config("maxWriteStall", Parse::duration, RaftConfig.Builder::maxWriteStall),
       config("maxApplyStall", Parse::duration, RaftConfig.Builder::maxApplyStall),
+      config("restartWait", Values::durationOrForever, RaftConfig.Builder::restartWait),
       config("electionTimers", Values::truth, RaftConfig.Builder::electionTimers),
       config("leaseReads", Values::truth, RaftConfig.Builder::leaseReads),
       config("maxClockDrift", Values::fraction, RaftConfig.Builder::maxClockDrift),

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -46,6 +47,19 @@ class RaftPropertiesTest {
 
   private RaftProperties load(byte[] content) throws IOException {
     return RaftProperties.load(Files.write(directory.resolve("quorate.properties"), content));
+  }
+
+  @Test
+  @DisplayName("the wait after a restart is a duration, 0 or forever")
+  void restartWait() throws IOException {
+    for (var wait : Map.of(
+            "2m", Duration.ofMinutes(2),
+            "0", Duration.ZERO,
+            "Forever", ChronoUnit.FOREVER.getDuration())
+        .entrySet()) {
+      byte[] file = (FILE + "restartWait = " + wait.getKey()).getBytes(UTF_8);
+      assertThat(load(file).config().restartWait()).contains(wait.getValue());
+    }
   }
 
   @Test

@@ -4,6 +4,8 @@ package io.quorate.transport.netty.properties;
 import io.quorate.model.NodeId;
 import io.quorate.model.Parse;
 import io.quorate.text.UserInput;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -25,6 +27,12 @@ public final class Values {
       throw UserInput.mistake(text, "is not a fraction such as 0.1");
     }
     return Double.parseDouble(text);
+  }
+
+  public static Duration durationOrForever(String text) {
+    return text.equalsIgnoreCase("forever")
+        ? ChronoUnit.FOREVER.getDuration()
+        : Parse.duration(text);
   }
 
   public static int intNumber(String text) {
