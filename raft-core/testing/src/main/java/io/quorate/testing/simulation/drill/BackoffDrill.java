@@ -6,8 +6,6 @@ import io.quorate.StateMachine;
 import io.quorate.model.NodeId;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
-import io.quorate.testing.simulation.client.Clients;
-import io.quorate.testing.simulation.machine.CannotApplyException;
 import io.quorate.testing.simulation.machine.Incarnation;
 import io.quorate.testing.simulation.world.Server;
 import io.quorate.testing.simulation.world.SimulatedServers;
@@ -16,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
@@ -152,7 +151,7 @@ final class BackoffDrill<C, R, S extends StateMachine<C, R>> {
     long until = world.now() + MAX_WAIT_NANOS;
     long idle = 0;
     CompletableFuture<?> write = world.clients().propose(cluster.leader(), 0);
-    while (!isCommitted(write)) {
+    while (write.state() != Future.State.SUCCESS) {
       if (idle > allowed || world.now() > until) {
         throw new InvariantViolation(
             Property.PROMPT_COMMIT,
@@ -167,11 +166,6 @@ final class BackoffDrill<C, R, S extends StateMachine<C, R>> {
       world.runFor(timeout / 4);
       idle += progress(follower).equals(before) ? timeout / 4 : 0;
     }
-  }
-
-  private static boolean isCommitted(CompletableFuture<?> write) {
-    return Clients.refusalOf(write) instanceof CannotApplyException
-        || (write.isDone() && !write.isCompletedExceptionally());
   }
 
   /** Returns numbers that change whenever data reach a server. */

@@ -28,6 +28,7 @@ final class CommandOperator<C, R, S extends StateMachine<C, R>> {
   private final World<C, R, S> world;
   private final Group<C, R, S> group;
   private final Set<NodeId> down;
+  private long lastDecided;
 
   /**
    * Creates the operator of a group.
@@ -68,7 +69,13 @@ final class CommandOperator<C, R, S extends StateMachine<C, R>> {
           : CommandDecision.FAILED;
       world.say("*** the operator decides entry " + index + ": " + decision);
       var _ = leader.node().decideCommand(index, decision);
+      lastDecided = Math.max(lastDecided, index);
     }
+  }
+
+  /** Returns the highest index that this operator has decided. */
+  long lastDecided() {
+    return lastDecided;
   }
 
   /** Asks to undo an entry that is already applied. Every server must refuse that. */

@@ -12,7 +12,6 @@ import io.quorate.runtime.start.StartMode;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
 import io.quorate.testing.simulation.client.Clients;
-import io.quorate.testing.simulation.machine.CannotApplyException;
 import io.quorate.testing.simulation.machine.Incarnation;
 import io.quorate.testing.simulation.network.SimulatedNetwork;
 import io.quorate.testing.simulation.plan.Settings;
@@ -78,7 +77,9 @@ final class Drills<C, R, S extends StateMachine<C, R>> {
   void run() {
     IsolationDrills<C, R, S> isolation = new IsolationDrills<>(world, cluster);
     LeaderDrills<C, R, S> leadership = new LeaderDrills<>(world, cluster);
-    proposeMany();
+    if (world.hasOwnCommands()) {
+      proposeMany();
+    }
     stayIdle();
     isolation.isolateVoter();
     boolean snapshots = cluster.leader().machine().hasSnapshots();
@@ -92,7 +93,7 @@ final class Drills<C, R, S extends StateMachine<C, R>> {
     if (settings.seed() % 3 == 0) {
       addUnreachableVoter();
     }
-    if (settings.seed() % 3 == 1) {
+    if (settings.seed() % 3 == 1 && world.hasOwnCommands()) {
       leadership.stallLeader();
       leadership.stallAll();
     }
@@ -114,9 +115,7 @@ final class Drills<C, R, S extends StateMachine<C, R>> {
     world.runUntil(all::isDone, TIMEOUTS_TO_COMMIT * timeout);
     for (CompletableFuture<Applied<R>> one : burst) {
       Throwable failure = one.isDone() ? one.handle((_, thrown) -> thrown).join() : null;
-      boolean isExpected = failure == null
-          || failure instanceof OverloadedException
-          || Clients.refusalOf(one) instanceof CannotApplyException;
+      boolean isExpected = failure == null || failure instanceof OverloadedException;
       if (!one.isDone() || !isExpected) {
         throw new InvariantViolation(
             Property.COMMIT_AFTER_HEALING,

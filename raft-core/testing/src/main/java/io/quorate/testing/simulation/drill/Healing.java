@@ -56,6 +56,9 @@ public final class Healing<C, R, S extends StateMachine<C, R>> {
       residents.drill(); // The other drills need a cluster without requests.
       return;
     }
+    if (settings.witness() && !world.hasOwnCommands()) {
+      return; // Beside a witness, a command that throws waits for a voter that a drill cuts off.
+    }
     if (settings.preVote()) {
       // Without pre-votes, an isolated or removed server may depose the leader at any time
       // (§4.2.3).
@@ -68,12 +71,12 @@ public final class Healing<C, R, S extends StateMachine<C, R>> {
     for (Group<C, R, S> group : world.furtherGroups()) {
       group.check(new QuiescenceDrills<>(world, group, down)::run);
     }
-    if (settings.preVote() && settings.seed() % 2 == 1) {
+    if (settings.preVote() && settings.seed() % 2 == 1 && world.hasOwnCommands()) {
       new SlowLinkDrill<>(world, cluster).run();
     }
     runDrillsOfFeatures(cluster);
     new IdleServerChecks<>(world, world.groups(), down).check();
-    if (settings.has(RunFeature.SMALL_DISK)) {
+    if (settings.has(RunFeature.SMALL_DISK) && world.hasOwnCommands()) {
       new SmallDiskDrill<>(world, new HealthyCluster<>(world, world.group(), down)).run();
     }
     try {
@@ -114,14 +117,14 @@ public final class Healing<C, R, S extends StateMachine<C, R>> {
     if (settings.has(RunFeature.MANY_FAILURES) && settings.durableState() && settings.preVote()) {
       new FailureDrill<>(world, cluster).run();
     }
-    if (settings.has(RunFeature.LONG_TROUBLE) && settings.preVote()) {
+    if (settings.has(RunFeature.LONG_TROUBLE) && settings.preVote() && world.hasOwnCommands()) {
       new BackoffDrill<>(world, cluster).run();
     }
     repeatKey(cluster);
     if (settings.has(RunFeature.CHANGE_FEED)) {
       new FeedDrill<>(world, cluster).run();
     }
-    if (settings.has(RunFeature.DATABASE_OUTAGES) && settings.preVote()) {
+    if (settings.has(RunFeature.DATABASE_OUTAGES) && settings.preVote() && world.hasOwnCommands()) {
       new DatabaseDrill<>(world, cluster).run();
     }
     if (settings.has(RunFeature.SINGLE_SEED) && settings.preVote()) {

@@ -10,7 +10,6 @@ import io.quorate.runtime.start.StartMode;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
 import io.quorate.testing.simulation.client.Clients;
-import io.quorate.testing.simulation.machine.CannotApplyException;
 import io.quorate.testing.simulation.machine.Incarnation;
 import io.quorate.testing.simulation.plan.Freshness;
 import io.quorate.testing.simulation.plan.Settings;
@@ -23,6 +22,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -94,7 +94,11 @@ public final class HealthyCluster<C, R, S extends StateMachine<C, R>> {
       if (world.runUntil(condition, Math.min(4 * timeout, until - world.now()))) {
         return true;
       }
+      long decided = operator.lastDecided();
       operator.act();
+      if (operator.lastDecided() > decided) {
+        until = world.now() + nanos; // Any number of commands may need a decision, one by one.
+      }
       if (!settings.timers() && group.leader() == null) {
         campaign();
       }
@@ -125,10 +129,12 @@ public final class HealthyCluster<C, R, S extends StateMachine<C, R>> {
         awaitLeader();
         continue;
       }
+      long last = leader.node().status().lastIndex();
       CompletableFuture<Applied<R>> probe = clients.propose(leader, --attempt);
       world.runUntil(probe::isDone, until - world.now());
-      if (Clients.refusalOf(probe) instanceof CannotApplyException
-          || (probe.isDone() && !probe.isCompletedExceptionally())) {
+      // A user's command may throw, and then wait for the decision of an operator.
+      if (probe.state() == Future.State.SUCCESS
+          || (!world.hasOwnCommands() && leader.node().status().commitIndex() > last)) {
         return;
       }
       world.runFor(timeout / 4);

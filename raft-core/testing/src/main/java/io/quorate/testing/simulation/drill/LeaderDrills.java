@@ -60,7 +60,8 @@ final class LeaderDrills<C, R, S extends StateMachine<C, R>> {
     Incarnation<C, R, S> leader = cluster.leader();
     NodeId target = otherVoter(leader);
     if (target != null) {
-      transfer(leader, target, STEPS * settings.diskMicros() < settings.electionMillis() * 1000);
+      boolean hasFastDisks = STEPS * settings.diskMicros() < settings.electionMillis() * 1000;
+      transfer(leader, target, hasFastDisks && world.hasOwnCommands());
     }
   }
 

@@ -26,6 +26,7 @@ import io.quorate.testing.simulation.plan.VersionScripts;
 import io.quorate.testing.simulation.run.Run;
 import io.quorate.testing.simulation.run.Tally;
 import io.quorate.testing.simulation.run.Trace;
+import io.quorate.testing.simulation.store.StoreWorkload;
 import io.quorate.testing.simulation.time.VirtualTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,6 +48,7 @@ public final class World<C, R, S extends StateMachine<C, R>> {
   private static final long MAX_STEPS = 10_000_000;
 
   private final Plan plan;
+  private final Workload<C, R, S> workload;
   private final Run run;
   private final VirtualTime time;
   private final SimulatedNetwork network;
@@ -63,6 +65,7 @@ public final class World<C, R, S extends StateMachine<C, R>> {
   /** Prepares a run, which will add to the tally and write the trace. */
   public World(Plan plan, Workload<C, R, S> workload, Tally tally, Trace trace) {
     this.plan = plan;
+    this.workload = workload;
     Settings settings = plan.settings();
     time = new VirtualTime();
     directories =
@@ -266,6 +269,18 @@ public final class World<C, R, S extends StateMachine<C, R>> {
 
   public Settings settings() {
     return plan.settings();
+  }
+
+  public Workload<C, R, S> workload() {
+    return workload;
+  }
+
+  /**
+   * Returns whether the commands are the simulation's own, which are small and never throw. Only
+   * then may a drill expect a command to succeed, or limit the time or the space that it needs.
+   */
+  public boolean hasOwnCommands() {
+    return workload instanceof StoreWorkload;
   }
 
   /** Returns the first group, which most events of a plan concern. */
