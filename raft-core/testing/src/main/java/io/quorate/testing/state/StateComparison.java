@@ -98,7 +98,7 @@ final class StateComparison {
     }
   }
 
-  private void leaveOut(Field field, String reason) {
+  void leaveOut(Field field, String reason) {
     fields.ignore(field);
     note(FieldComparison.nameOf(field) + " " + reason);
   }

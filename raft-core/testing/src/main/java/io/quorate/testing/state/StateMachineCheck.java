@@ -37,8 +37,7 @@ public final class StateMachineCheck<C, R> {
       "apply must not depend on a clock, random numbers, a static field or anything else outside the entry and the state; use Entry.time(), or context.time() in a typed command.";
   private static final String COMPLETENESS =
       "snapshot must write each field, and restore must read it.";
-  private static final String NO_STATE =
-      " If this field is no part of the state, declare it transient.";
+  static final String NO_STATE = " If this field is no part of the state, declare it transient.";
   private static final String COPYING =
       "snapshot must copy the state before it returns, because commands go on until writeTo.";
 
@@ -167,8 +166,33 @@ public final class StateMachineCheck<C, R> {
       for (; next < applied.size() && !suspects.isEmpty(); next++) {
         applyToBoth(applied.get(next), trying, restarted, suspects);
       }
+      if (!suspects.isEmpty() && !states.hasDigest()) {
+        // Commands overwrite a scratch field, so it is equal once both have got the same ones.
+        for (Specimen<C, R> each : List.of(trying, restarted)) {
+          each.applyAll(applied);
+        }
+        try (Specimen<C, R> unused = create()) {
+          suspects.requireErased(unused.machine);
+        }
+        for (Specimen<C, R> each : List.of(trying, restarted)) {
+          each.applyAll(failed);
+        }
+        suspects.requireEqual(_ -> true);
+      }
       suspects.note();
     }
+  }
+
+  /** Finds out which of these commands throw, and checks that they change nothing. */
+  public void replayFailed(List<Entry<C>> entries) throws Exception {
+    List<Entry<C>> applied = new ArrayList<>();
+    List<Entry<C>> failed = new ArrayList<>();
+    try (Specimen<C, R> specimen = create()) {
+      for (Entry<C> entry : entries) {
+        (specimen.apply(entry) instanceof Specimen.Thrown ? failed : applied).add(entry);
+      }
+    }
+    replayFailed(applied, failed);
   }
 
   private void applyToBoth(

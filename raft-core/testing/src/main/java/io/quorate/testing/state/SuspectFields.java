@@ -1,15 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.state;
 
+import static java.util.stream.Collectors.toCollection;
+
 import io.quorate.StateMachine;
 import io.quorate.testing.state.FieldComparison.Difference;
 import java.lang.reflect.Field;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The fields that failed commands have changed in a state machine without snapshots. Such a field
- * may be a reused buffer, so it fails the check only if a later result differs too.
+ * may be a reused buffer, so it fails the check only if a later result differs too, or if the next
+ * commands do not erase the difference.
  */
 final class SuspectFields {
   private final StateComparison states;
@@ -54,11 +62,43 @@ final class SuspectFields {
         .orElse(differentResults);
   }
 
-  /** Notes the suspects that no result has confirmed. */
+  /**
+   * Fails for a suspect that still differs, although successful commands write it too. Only a
+   * buffer may keep the end of a long command.
+   *
+   * @param unused a state machine without any command
+   */
+  void requireErased(StateMachine<?, ?> unused) {
+    Set<Field> written = differences(unused, restarted);
+    requireEqual(field -> field.getType() != byte[].class
+        && field.getType() != char[].class
+        && (written.contains(field) || !field.getDeclaringClass().isInstance(unused)));
+  }
+
+  /** Fails for a suspect that passes the test and still differs. */
+  void requireEqual(Predicate<Field> test) {
+    for (Field field : differences(restarted, trying)) {
+      if (messages.containsKey(field) && test.test(field)) {
+        throw new AssertionError(messages.get(field) + StateMachineCheck.NO_STATE);
+      }
+    }
+  }
+
+  private Set<Field> differences(StateMachine<?, ?> one, StateMachine<?, ?> other) {
+    FieldComparison rest = states.copyOfFields();
+    return Stream.generate(() -> rest.between(one, other).map(Difference::field))
+        .takeWhile(Optional::isPresent)
+        .map(Optional::orElseThrow)
+        .peek(rest::ignore)
+        .collect(toCollection(LinkedHashSet::new));
+  }
+
+  /** Notes the remaining suspects, in which the servers may differ too. */
   void note() {
     for (Field field : messages.keySet()) {
-      states.note(FieldComparison.nameOf(field) + " differs after a command that throws, and no"
-          + " snapshot tells whether it is a part of the state");
+      states.leaveOut(
+          field,
+          "differs after a command that throws, and no snapshot tells whether it is a part of the state");
     }
   }
 }

@@ -50,6 +50,7 @@ public final class Healing<C, R, S extends StateMachine<C, R>> {
     cluster.awaitAgreement();
     cluster.requireStandstillIfAhead();
     raiseVersion(cluster);
+    LateThrowCheck.run(world.workload(), cluster.leader().machine().machine(), settings.seed());
     ResidentHost<C, R, S> residents = world.residents();
     if (residents != null) {
       raiseVersionOnceAnnounced(cluster);
