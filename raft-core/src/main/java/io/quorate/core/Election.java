@@ -52,8 +52,9 @@ final class Election {
       state.become(new Follower(null));
       return;
     }
-    if (state.role instanceof Candidate && !state.persistence.isDurable(state)) {
-      // The vote for itself is still being written. Another term would only add another write.
+    if (isVoteBeingWritten()) {
+      // The vote may still elect its candidate. Requests for the next term would leave together
+      // with the vote, and depose that leader at once.
       return;
     }
     if (state.role instanceof Candidate) {
@@ -61,9 +62,7 @@ final class Election {
     }
     if (state.options.preVote()) {
       askForPreVotes();
-    } else if (!isVoteBeingWritten()) {
-      // A vote that is being written may still elect its candidate. With pre-votes, the requests
-      // wait behind that vote instead.
+    } else {
       campaign(false);
     }
   }
@@ -119,7 +118,9 @@ final class Election {
     // Another candidate that has this server's vote tries again by itself if it loses.
     NodeId vote = state.votedFor;
     boolean awaitsWinner = vote != null && !vote.equals(state.self) && !vote.equals(leader);
-    if (!state.timer.isFirstAttempt() && !awaitsWinner) {
+    // On slow disks, all rivals would begin within one write, and divide the votes in every term.
+    boolean isSlow = state.timer.extension.extension() > 0;
+    if (!state.timer.isFirstAttempt() && !awaitsWinner && !isSlow) {
       state.timer.hastenElection();
     }
   }

@@ -61,6 +61,36 @@ class EndedLeaderTest {
   }
 
   @Test
+  @DisplayName("after divided votes, a candidate with a slow disk keeps its long, random timeout")
+  void dividedVotesOnSlowDisks() {
+    Server server = follower();
+    server.step(END);
+    server.step(new Input.ElectionTimeout());
+    server.receive(new PreVoteResponse(LogId.FIRST, B, A, 2, true, 0, 0));
+    server.flush();
+    server.pass(2 * T);
+    server.settle();
+    server.receive(new RequestVoteResponse(LogId.FIRST, B, A, 2, false, 0));
+
+    server.step(END);
+    assertThat(server.core.role()).isEqualTo(RaftRole.FOLLOWER);
+    assertThat(server.core.nextDeadline()).isGreaterThanOrEqualTo(server.now + 5 * T);
+  }
+
+  @Test
+  @DisplayName("a voter with a slow disk sends no request for pre-votes behind its vote")
+  void slowVote() {
+    Server server = follower();
+    server.step(END);
+    server.receive(new RequestVote(LogId.FIRST, B, A, 2, EntryId.NONE, false));
+    server.flush();
+    server.pass(3 * T);
+
+    assertThat(server.core.role()).isEqualTo(RaftRole.FOLLOWER);
+    assertThat(Server.sentAfterWrite(server.settle())).isEmpty();
+  }
+
+  @Test
   @DisplayName("a server asks again soon if the others did not know yet that the leader has ended")
   void refusedPreVote() {
     Server server = candidate(true);
