@@ -2,7 +2,7 @@
 package io.quorate;
 
 import io.quorate.model.Internal;
-import io.quorate.text.LegacyPhrases;
+import io.quorate.text.FailureReason;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class CommandFailedException extends RaftException {
   private static final long serialVersionUID = 1;
 
-  private static final String PREFIX = LegacyPhrases.NOT_APPLIED;
+  private static final String PREFIX = "the state machine could not apply the command: ";
   private static final String REFUSED = "the command was refused: ";
 
   private final boolean isInvalid;
@@ -24,17 +24,16 @@ public final class CommandFailedException extends RaftException {
    * Creates the exception for a command that entered the log, but that the state machines could not
    * apply.
    *
-   * @param reason description of the original exception, or the message of a
-   *     {@code CommandFailedException} on another server
+   * @param reason description of the original exception
    * @param cause the original exception, or null if another process has thrown it
    */
   public CommandFailedException(String reason, @Nullable Throwable cause) {
-    this(reason.startsWith(PREFIX) ? "" : PREFIX, reason, cause, /* isInvalid= */ false);
+    this(PREFIX, reason, cause, /* isInvalid= */ false);
   }
 
   private CommandFailedException(
       String what, String reason, @Nullable Throwable cause, boolean isInvalid) {
-    super(what + reason, cause);
+    super(what + reason, reason, cause);
     this.isInvalid = isInvalid;
   }
 
@@ -43,7 +42,7 @@ public final class CommandFailedException extends RaftException {
    * idempotency key} was used with another command.
    */
   public boolean isKeyReused() {
-    return (PREFIX + LegacyPhrases.KEY_REUSED).equals(getMessage());
+    return reasonOf(this) == FailureReason.KEY_REUSED;
   }
 
   /**

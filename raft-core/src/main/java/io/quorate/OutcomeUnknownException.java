@@ -2,7 +2,7 @@
 package io.quorate;
 
 import io.quorate.model.Internal;
-import io.quorate.text.LegacyPhrases;
+import io.quorate.text.FailureReason;
 
 /**
  * The server accepted the request, but does not know its outcome. A command may have been applied
@@ -14,27 +14,31 @@ public final class OutcomeUnknownException extends RaftException {
   private static final String PREFIX = "the command may or may not be applied: ";
 
   @SuppressWarnings("StaticAssignmentOfThrowable") // It has no stack trace, and callers get copies.
-  private static final OutcomeUnknownException REPEAT = new OutcomeUnknownException(
-      "the cluster has applied the first command with this key, but no longer knows its result",
-      true);
+  private static final OutcomeUnknownException REPEAT = withReason(
+      FailureReason.REPEAT,
+      ofHandled(
+          "the cluster has applied the first command with this key, but no longer knows its result"));
 
   private final boolean isHandled;
 
-  /**
-   * Creates the exception with the reason why the outcome is unknown. The reason can be the message
-   * of such an exception on another server.
-   */
+  /** Creates the exception with the reason why the outcome is unknown. */
   public OutcomeUnknownException(String reason) {
-    this(
-        reason.startsWith(PREFIX) || reason.startsWith(LegacyPhrases.RESULT_REFUSED)
-            ? reason
-            : PREFIX + reason,
-        reason.startsWith(LegacyPhrases.RESULT_REFUSED));
+    this(PREFIX + reason, reason, false);
   }
 
-  private OutcomeUnknownException(String message, boolean isHandled) {
-    super(message);
+  private OutcomeUnknownException(String message, String detail, boolean isHandled) {
+    super(message, detail, null);
     this.isHandled = isHandled;
+  }
+
+  /**
+   * Returns the exception for a command of which only the result is unknown.
+   *
+   * @hidden
+   */
+  @Internal
+  public static OutcomeUnknownException ofHandled(String message) {
+    return new OutcomeUnknownException(message, message, true);
   }
 
   /**
@@ -44,8 +48,7 @@ public final class OutcomeUnknownException extends RaftException {
    */
   @Internal
   public static OutcomeUnknownException ofLostResult() {
-    return new OutcomeUnknownException(
-        "the cluster has handled the command, but no longer knows its result", true);
+    return ofHandled("the cluster has handled the command, but no longer knows its result");
   }
 
   /**

@@ -3,7 +3,6 @@ package io.quorate;
 
 import static java.util.Objects.requireNonNull;
 
-import io.quorate.text.LegacyPhrases;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -59,18 +58,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OverloadedException extends RaftException {
   private static final long serialVersionUID = 1;
+  private static final String ADVICE = ": try again later";
 
   private final @Nullable Duration retryAfter;
 
   /** Creates the exception with this reason. */
   public OverloadedException(String reason) {
-    super(reason + LegacyPhrases.TRY_LATER);
+    super(reason + ADVICE, reason, null);
     this.retryAfter = null;
   }
 
   /** Creates the exception for an overload that lasts at least for this time. */
   public OverloadedException(String reason, Duration retryAfter) {
-    super(reason + LegacyPhrases.TRY_LATER);
+    super(reason + ADVICE, reason, null);
     this.retryAfter = requireNonNull(retryAfter, "retryAfter");
   }
 

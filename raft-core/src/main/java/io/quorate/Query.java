@@ -4,6 +4,10 @@ package io.quorate;
 import static java.util.Objects.requireNonNull;
 
 import io.quorate.model.Bytes;
+import io.quorate.runtime.hook.ExactCodec;
+import io.quorate.text.FailureReason;
+import io.quorate.text.Failures;
+import io.quorate.text.QueryException;
 
 /**
  * A named read-only query that remote clients can run on a state machine. The servers and the
@@ -33,5 +37,14 @@ public record Query<Q, A>(String name, Codec<Q> question, Codec<A> answer) {
   @SuppressWarnings("NullAway") // Void has no other value.
   public static <A> Query<Void, A> of(String name, Codec<A> answer) {
     return new Query<>(name, Codec.of(_ -> Bytes.EMPTY, bytes -> null), answer);
+  }
+
+  /** Decodes the question of a remote client, and marks a failure as one of the question. */
+  Q decode(Bytes bytes) {
+    try {
+      return question.decode(ExactCodec.check(question, bytes));
+    } catch (RuntimeException e) {
+      throw new QueryException(FailureReason.UNREADABLE, Failures.describe(e));
+    }
   }
 }

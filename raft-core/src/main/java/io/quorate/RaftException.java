@@ -3,6 +3,7 @@ package io.quorate;
 
 import io.quorate.model.Internal;
 import io.quorate.text.FailureReason;
+import io.quorate.text.QueryException;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -62,14 +63,31 @@ public abstract sealed class RaftException extends RuntimeException implements C
         OutcomeUnknownException {
   private static final long serialVersionUID = 1;
 
-  private transient @Nullable FailureReason failureReason;
+  private final String detail;
+  private FailureReason failureReason = FailureReason.OTHER;
 
   RaftException(String message) {
     this(message, null);
   }
 
   RaftException(String message, @Nullable Throwable cause) {
+    this(message, message, cause);
+  }
+
+  RaftException(String message, String detail, @Nullable Throwable cause) {
     super(message, cause, /* enableSuppression= */ false, /* writableStackTrace= */ true);
+    this.detail = detail;
+  }
+
+  /**
+   * Returns the message without the words that only describe the type. A server sends this text,
+   * because its client may fail with another type.
+   *
+   * @hidden
+   */
+  @Internal
+  public final String detail() {
+    return detail;
   }
 
   /**
@@ -140,8 +158,8 @@ public abstract sealed class RaftException extends RuntimeException implements C
   @Internal
   @SuppressWarnings("exports")
   public static FailureReason reasonOf(Throwable failure) {
-    return failure instanceof RaftException own && own.failureReason != null
+    return failure instanceof RaftException own
         ? own.failureReason
-        : FailureReason.OTHER;
+        : failure instanceof QueryException query ? query.reason : FailureReason.OTHER;
   }
 }

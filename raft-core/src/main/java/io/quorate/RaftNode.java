@@ -18,7 +18,6 @@ import io.quorate.runtime.apply.Application;
 import io.quorate.runtime.apply.ClientAccess;
 import io.quorate.runtime.apply.NoStateMachine;
 import io.quorate.runtime.context.KeySettings;
-import io.quorate.runtime.hook.ExactCodec;
 import io.quorate.runtime.start.NodeSettings;
 import io.quorate.runtime.start.StartMode;
 import io.quorate.spi.LogStorage;
@@ -658,11 +657,7 @@ public interface RaftNode<C, R> extends AutoCloseable {
     public <Q, A> Builder<C, R> query(Query<Q, A> query, Function<Q, A> answer) {
       requireNonNull(answer, "answer");
       UnaryOperator<Bytes> known = queries.put(
-          query.name(),
-          question -> query
-              .answer()
-              .encode(answer.apply(
-                  query.question().decode(ExactCodec.check(query.question(), question)))));
+          query.name(), question -> query.answer().encode(answer.apply(query.decode(question))));
       if (known != null) {
         throw new IllegalArgumentException("there are two queries \"" + query.name() + "\"");
       }
@@ -694,9 +689,7 @@ public interface RaftNode<C, R> extends AutoCloseable {
       }
       watches.put(
           query.name(),
-          question -> condition
-              .apply(query.question().decode(ExactCodec.check(query.question(), question)))
-              .map(query.answer()::encode));
+          question -> condition.apply(query.decode(question)).map(query.answer()::encode));
       return this;
     }
 

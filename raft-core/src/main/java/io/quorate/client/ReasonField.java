@@ -26,7 +26,11 @@ public final class ReasonField {
       FailureReason.NO_ROOM_FOR_SIZE,
       FailureReason.KEYS_OFF,
       FailureReason.KEYS_FULL,
-      FailureReason.NOT_STRUCTURES);
+      FailureReason.NOT_STRUCTURES,
+      FailureReason.KEY_REUSED,
+      FailureReason.REPEAT,
+      FailureReason.UNKNOWN_QUERY,
+      FailureReason.UNREADABLE);
 
   private ReasonField() {}
 
@@ -38,11 +42,15 @@ public final class ReasonField {
   /** Returns an answer without a result, whose reason lasts for this time. */
   public static ClientResponse refusal(
       Outcome outcome, FailureReason reason, String text, long millis) {
+    return new ClientResponse(outcome, 0, 0, Bytes.utf8(text), addTo(Fields.NONE, reason, millis));
+  }
+
+  static Fields addTo(Fields fields, FailureReason reason, long millis) {
     Bytes value = Bytes.wrap(ByteBuffer.allocate(BYTES)
         .put((byte) CODES.indexOf(reason))
         .putLong(millis)
         .array());
-    return new ClientResponse(outcome, 0, 0, Bytes.utf8(text), Fields.NONE.with(NUMBER, value));
+    return fields.with(NUMBER, value);
   }
 
   /** Returns the reason for an answer without a result. One of a later release counts as none. */

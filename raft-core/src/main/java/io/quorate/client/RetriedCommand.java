@@ -11,7 +11,7 @@ import io.quorate.UnavailableException;
 import io.quorate.model.Bytes;
 import io.quorate.session.KeyedCommand;
 import io.quorate.session.SessionCommand;
-import io.quorate.text.LegacyPhrases;
+import io.quorate.session.SessionDecision.KeyRefused;
 import io.quorate.wire.Fields;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -132,10 +132,7 @@ public final class RetriedCommand {
   public RaftException failure(ClientResponse response) {
     String reason = response.content().toUtf8();
     return switch (response.outcome()) {
-      case RESULT_LOST ->
-        reason.startsWith(LegacyPhrases.RESULT_REFUSED)
-            ? new OutcomeUnknownException(reason)
-            : OutcomeUnknownException.ofLostResult();
+      case RESULT_LOST -> OutcomeUnknownException.ofHandled(reason);
       // One server can refuse a command that another one has accepted before.
       case REFUSED ->
         retries.isUnknown()
@@ -146,14 +143,16 @@ public final class RetriedCommand {
         switch (ReasonField.in(response)) {
           case KEYS_FULL -> noRoom(ReasonField.millisIn(response));
           case KEYS_OFF -> new UnavailableException(reason);
-          default -> new CommandFailedException(reason, null);
+          default ->
+            RaftException.withReason(
+                ReasonField.in(response), new CommandFailedException(reason, null));
         };
     };
   }
 
   private static OverloadedException noRoom(long millis) {
     return millis == 0
-        ? new OverloadedException(LegacyPhrases.KEYS_FULL)
-        : new OverloadedException(LegacyPhrases.KEYS_FULL, Duration.ofMillis(millis));
+        ? new OverloadedException(KeyRefused.NO_ROOM.reason())
+        : new OverloadedException(KeyRefused.NO_ROOM.reason(), Duration.ofMillis(millis));
   }
 }

@@ -5,7 +5,6 @@ import io.quorate.OutcomeUnknownException;
 import io.quorate.RaftException;
 import io.quorate.UnavailableException;
 import io.quorate.client.ClientResponse.Outcome;
-import io.quorate.text.LegacyPhrases;
 
 /**
  * What a remote client knows about the attempts of one request. It decides whether the client
@@ -75,14 +74,11 @@ public final class RetryState {
     return isUnknown;
   }
 
-  /**
-   * Returns the failure of a request that can change something, if the client gives it up now. An
-   * unknown outcome must not advise a retry, which could apply a command twice.
-   */
+  /** Returns the failure of a request that can change something, if the client gives it up now. */
   public RaftException failureOfWrite(String reason) {
-    String retry = LegacyPhrases.TRY_LATER;
+
     return isUnderWay || isUnknown
-        ? new OutcomeUnknownException(reason.replace(retry + ", or ", ": ").replace(retry, ""))
+        ? new OutcomeUnknownException(reason)
         : new UnavailableException(reason);
   }
 }

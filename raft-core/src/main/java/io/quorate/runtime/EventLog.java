@@ -17,6 +17,7 @@ import io.quorate.runtime.context.NodeEvent.SnapshotTaken;
 import io.quorate.runtime.context.NodeEvent.StateDiffers;
 import io.quorate.runtime.context.NodeEvent.SteppedDown;
 import io.quorate.runtime.context.NodeObserver;
+import io.quorate.text.Failures;
 import io.quorate.text.SafeLogger;
 import java.util.function.BiConsumer;
 
@@ -55,7 +56,7 @@ final class EventLog implements NodeObserver {
               : ", and replays the entries " + (applied + 1) + " to " + last
                   + " as far as they are committed");
     }
-    if (isNews(LOG::info, withoutNumbers(event))) {
+    if (isNews(LOG::info, Failures.withoutNumbers(event))) {
       LOG.info("{}: {}", self, event);
     }
   }
@@ -68,7 +69,7 @@ final class EventLog implements NodeObserver {
         LOG.info("{} is {} in term {}, leader: {}", self, changed.role(), changed.term(), leader);
       }
     } else if (event instanceof SteppedDown stepped) {
-      if (isNews(LOG::warn, "stepped down: " + withoutNumbers(stepped.reason()))) {
+      if (isNews(LOG::warn, "stepped down: " + Failures.withoutNumbers(stepped.reason()))) {
         LOG.warn("{} no longer leads term {}: {}", self, stepped.term(), stepped.reason());
       }
     } else if (event instanceof ConfigurationChanged changed) {
@@ -100,7 +101,7 @@ final class EventLog implements NodeObserver {
     } else if (event instanceof ReplayCompared compared) {
       onReplayCompared(compared);
     } else if (event instanceof Failed failed) {
-      String stop = "stopped: " + withoutNumbers(failed.reason());
+      String stop = "stopped: " + Failures.withoutNumbers(failed.reason());
       if (server.isNewError(group, stop, summary -> LOG.error("{}", summary))) {
         LOG.error("{} has stopped: {}", self, failed.reason());
       }
@@ -155,10 +156,5 @@ final class EventLog implements NodeObserver {
 
   private boolean isNews(BiConsumer<String, Object> level, String event) {
     return server.isNews(group, event, summary -> level.accept("{}", summary));
-  }
-
-  /** Hides the terms, indexes and times in which the reasons of groups differ. Keeps "n2". */
-  private static String withoutNumbers(String reason) {
-    return reason.replaceAll("(?<![\\w.-])\\d+(?!\\w)", "#");
   }
 }

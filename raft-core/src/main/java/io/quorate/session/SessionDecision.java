@@ -2,7 +2,6 @@
 package io.quorate.session;
 
 import io.quorate.model.Bytes;
-import io.quorate.text.LegacyPhrases;
 import org.jspecify.annotations.Nullable;
 
 /** The decision about a command. It is the same on every server. */
@@ -37,11 +36,12 @@ public sealed interface SessionDecision {
     /** No leader has appended the {@link KeyLimits} before the command. */
     NO_LIMITS;
 
-    /** Returns the text that sessions store, and that clients get. */
+    /** Returns the text that clients get. Sessions store it, so it never changes. */
     public String reason() {
       return switch (this) {
-        case REUSED -> LegacyPhrases.KEY_REUSED;
-        case NO_ROOM -> LegacyPhrases.KEYS_FULL;
+        case REUSED -> "its idempotency key was used with another command";
+        case NO_ROOM ->
+          "the cluster keeps as many idempotency keys as it may: try again later, or raise maxKeys";
         case NO_LIMITS ->
           "the leader takes no idempotency keys: call RaftNode.Builder.keys on all servers. A leader"
               + " of preview 9 also needs all members to run";

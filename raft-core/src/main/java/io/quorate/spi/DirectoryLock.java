@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.spi;
 
+import io.quorate.spi.disk.DirectoryInUseException;
 import io.quorate.text.SafeLogger;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -75,7 +76,8 @@ final class DirectoryLock implements AutoCloseable {
   static DirectoryLock acquire(Path directory, Access access) throws IOException {
     DirectoryLock lock = new DirectoryLock(directory, access);
     if (CLAIM.equals(lock.claims.put(PROPERTY + lock.path, CLAIM))) {
-      throw new IOException(directory + " is in use by another storage of this process");
+      throw new DirectoryInUseException(
+          directory + " is in use by another storage of this process");
     }
     try {
       lock.lockFile();
@@ -116,7 +118,7 @@ final class DirectoryLock implements AutoCloseable {
   }
 
   private IOException inUse(String holder) {
-    return new IOException(
+    return new DirectoryInUseException(
         directory + " is in use by another process" + holder + ": stop that process first");
   }
 

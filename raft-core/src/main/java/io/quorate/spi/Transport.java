@@ -243,12 +243,10 @@ public interface Transport extends AutoCloseable {
   default void checkAddress(NodeId member, String address) {}
 
   /**
-   * Returns why this server cannot send messages to another one now, in a few words. Returns null
-   * if it can, or if the transport does not know. Must not block. The finding about that server
-   * advises to start it only if the words contain "refuses connections", and blames only the
-   * network if they begin like "n2 runs".
+   * Returns why this server cannot send messages to another one now, for the finding about that
+   * server. Returns null if it can, or if the transport does not know. Must not block.
    */
-  default @Nullable String whyUnreachable(NodeId server) {
+  default @Nullable Unreachable whyUnreachable(NodeId server) {
     return null;
   }
 

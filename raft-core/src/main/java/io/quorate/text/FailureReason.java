@@ -21,5 +21,17 @@ public enum FailureReason {
   /** The group has no room for a further idempotency key. */
   KEYS_FULL,
   /** The request needs the group of the structures. */
-  NOT_STRUCTURES
+  NOT_STRUCTURES,
+
+  /** The idempotency key was used with another command. */
+  KEY_REUSED,
+
+  /** The first command with the key was applied, and its result is lost. */
+  REPEAT,
+
+  /** The node serves no query or watch of this name. */
+  UNKNOWN_QUERY,
+
+  /** The codec of the server cannot decode the question of a query. */
+  UNREADABLE
 }

@@ -42,6 +42,11 @@ public final class Failures {
     }
   }
 
+  /** Hides the terms, indexes and times in which the reasons of groups differ. Keeps "n2". */
+  public static String withoutNumbers(String reason) {
+    return reason.replaceAll("(?<![\\w.-])\\d+(?!\\w)", "#");
+  }
+
   /** Logs an error with the exception's stack trace, or without it if it cannot be printed. */
   public static void log(SafeLogger log, String message, Throwable failure) {
     try {

@@ -5,19 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.text.FailureReason;
-import io.quorate.text.LegacyPhrases;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 class ReasonFieldTest {
-  @Test
-  @DisplayName("an unknown outcome does not repeat a server's advice to try again")
-  void noAdviceToRetry() {
-    RetryState retries = new RetryState();
-    retries.onLost();
-    assertThat(retries.failureOfWrite("n1 is busy: try again later")).hasMessageEndingWith("busy");
-  }
 
   @Test
   @DisplayName("the codes of the reasons are frozen, and the text beside them decides nothing")
@@ -29,11 +21,14 @@ class ReasonFieldTest {
         "NO_ROOM_FOR_SIZE",
         "KEYS_OFF",
         "KEYS_FULL",
-        "NOT_STRUCTURES");
+        "NOT_STRUCTURES",
+        "KEY_REUSED",
+        "REPEAT",
+        "UNKNOWN_QUERY",
+        "UNREADABLE");
     for (FailureReason reason : FailureReason.values()) {
       ClientResponse read = ClientResponse.fromBytes(
-          ReasonField.refusal(Outcome.FAILED, reason, LegacyPhrases.keysFullFor(1), 7)
-              .toBytes());
+          ReasonField.refusal(Outcome.FAILED, reason, "any text", 7).toBytes());
       assertThat(ReasonField.in(read)).isEqualTo(reason);
       assertThat(ReasonField.millisIn(read)).isEqualTo(7);
       assertThat(read.fields().get(41).toByteArray())

@@ -4,9 +4,7 @@ package io.quorate.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.client.ClientResponse.Outcome;
-import io.quorate.text.LegacyPhrases;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -20,17 +18,5 @@ class RetryStateTest {
     retries.onAnswer(outcome);
 
     assertThat(retries.failureOfWrite("late").mayHaveApplied()).isTrue();
-  }
-
-  @Test
-  @DisplayName("an unknown outcome drops the advice to retry, and keeps the other advice whole")
-  void keepsOtherAdvice() {
-    RetryState retries = new RetryState();
-    assertThat(retries.failureOfWrite(LegacyPhrases.KEYS_FULL))
-        .hasMessageEndingWith(LegacyPhrases.KEYS_FULL);
-
-    retries.onLost();
-    assertThat(retries.failureOfWrite(LegacyPhrases.KEYS_FULL))
-        .hasMessageEndingWith("keys as it may: raise maxKeys");
   }
 }

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;
-import io.quorate.text.LegacyPhrases;
 import java.util.HexFormat;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -156,8 +155,9 @@ class KeysTest {
   @Test
   @DisplayName("the refusal for a client tells the time")
   void refusal() {
-    assertThat(LegacyPhrases.keysFullFor(1234)).endsWith(LegacyPhrases.KEYS_FULL);
-    assertThat(CachedOutcome.keyRefusalIn(CachedOutcome.ofFailure(LegacyPhrases.KEYS_FULL)))
+
+    assertThat(CachedOutcome.keyRefusalIn(
+            CachedOutcome.ofFailure(SessionDecision.KeyRefused.NO_ROOM.reason())))
         .isEqualTo(SessionDecision.KeyRefused.NO_ROOM);
     assertThat(CachedOutcome.keyRefusalIn(CachedOutcome.ofFailure("other"))).isNull();
     assertThat(CachedOutcome.keyRefusalIn(CachedOutcome.OF_NULL)).isNull();

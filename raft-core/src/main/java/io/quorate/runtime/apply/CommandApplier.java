@@ -10,6 +10,7 @@ import io.quorate.OverloadedException;
 import io.quorate.RaftException;
 import io.quorate.StateMachine;
 import io.quorate.StatePosition;
+import io.quorate.client.Preview10Texts;
 import io.quorate.core.api.StopReason.Remedy;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryId;
@@ -41,7 +42,6 @@ import io.quorate.session.SkippedCommands;
 import io.quorate.spi.LogOutline;
 import io.quorate.text.FailureReason;
 import io.quorate.text.Failures;
-import io.quorate.text.LegacyPhrases;
 import io.quorate.text.LogLimit;
 import io.quorate.text.SafeLogger;
 import java.time.Duration;
@@ -388,7 +388,8 @@ final class CommandApplier<C, R> {
     } else if (outcome.bytes != null) {
       proposal.answer(CachedOutcome.resultIn(outcome.bytes));
     } else {
-      proposal.fail(new OutcomeUnknownException(LegacyPhrases.RESULT_REFUSED + outcome.refusal));
+      proposal.fail(
+          OutcomeUnknownException.ofHandled(Preview10Texts.RESULT_REFUSED + outcome.refusal));
     }
   }
 

@@ -15,9 +15,9 @@ import io.quorate.model.Member;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import io.quorate.runtime.hook.LostEvent;
+import io.quorate.spi.Unreachable;
+import io.quorate.spi.Unreachable.Cause;
 import io.quorate.text.FindingKind;
-import io.quorate.text.LegacyPhrases;
-import io.quorate.text.Silence;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -41,7 +41,7 @@ final class LocalFindings {
   private final GroupId group;
   private final long leaderTimeoutNanos;
   private final long maxApplyTime;
-  private final Function<NodeId, @Nullable String> whyUnreachable;
+  private final Function<NodeId, @Nullable Unreachable> whyUnreachable;
 
   /**
    * Creates the findings of a node.
@@ -54,7 +54,7 @@ final class LocalFindings {
       GroupId group,
       long leaderTimeoutNanos,
       long maxApplyStall,
-      Function<NodeId, @Nullable String> whyUnreachable) {
+      Function<NodeId, @Nullable Unreachable> whyUnreachable) {
     this.group = group;
     this.leaderTimeoutNanos = leaderTimeoutNanos;
     this.maxApplyTime = Math.min(maxApplyStall, APPLY_NANOS);
@@ -164,7 +164,8 @@ final class LocalFindings {
                 ? "."
                 : ", and cannot reach " + FindingTexts.names(unreachable) + "."),
         (unreachable.stream()
-                    .noneMatch(voter -> Silence.of(whyUnreachable.apply(voter)) == Silence.DOWN)
+                    .map(whyUnreachable)
+                    .noneMatch(why -> why != null && why.cause() == Cause.PORT_CLOSED)
                 ? "Check the other servers, their disks and the network."
                 : "Start the missing servers, or check the network.")
             + " A quorum must run."
@@ -225,7 +226,8 @@ final class LocalFindings {
         isBusy
             ? "Look for a lock or an endless loop in apply, for example with jstack. If the"
                 + " stack shows that apply never ends, " + POISON_COMMAND
-            : LegacyPhrases.START_OTHERS + " The log contains the exception.");
+            : "Start the servers that are down, and look at the findings of those that run."
+                + " The log contains the exception.");
   }
 
   private Finding undecided(CoreStatus status, FailedCommandOpen open) {

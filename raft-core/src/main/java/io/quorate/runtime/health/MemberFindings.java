@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.health;
 
+import io.quorate.client.Preview10Texts;
 import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.CoreStatus.FollowerStatus;
 import io.quorate.core.api.DigestVerdicts;
@@ -12,9 +13,9 @@ import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.network.ServerContacts;
 import io.quorate.runtime.network.ServerContacts.Contact;
+import io.quorate.spi.Unreachable;
+import io.quorate.spi.Unreachable.Cause;
 import io.quorate.text.FindingKind;
-import io.quorate.text.LegacyPhrases;
-import io.quorate.text.Silence;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -48,7 +49,7 @@ final class MemberFindings {
 
   private final long maxSilenceNanos;
   private final ServerContacts contacts;
-  private final Function<NodeId, @Nullable String> whyUnreachable;
+  private final Function<NodeId, @Nullable Unreachable> whyUnreachable;
 
   /** Members that received nothing at the last call. */
   private Map<NodeId, Stuck> stuck = new HashMap<>();
@@ -63,7 +64,7 @@ final class MemberFindings {
   MemberFindings(
       long maxSilenceNanos,
       ServerContacts contacts,
-      Function<NodeId, @Nullable String> whyUnreachable) {
+      Function<NodeId, @Nullable Unreachable> whyUnreachable) {
     this.maxSilenceNanos = maxSilenceNanos;
     this.contacts = contacts;
     this.whyUnreachable = whyUnreachable;
@@ -114,13 +115,13 @@ final class MemberFindings {
     NodeId id = member.id();
     long silence = silence(member, now);
     if (silence >= maxSilenceNanos) {
-      String why = whyUnreachable.apply(id);
+      Unreachable why = whyUnreachable.apply(id);
       return new Finding(
           FindingKind.NO_ANSWER.id(),
           id,
           id + " has not answered for " + FindingTexts.time(silence)
-              + (why == null ? "." : " (" + why + LegacyPhrases.AFTER_LINK_REASON),
-          adviceFor(Silence.ofPeer(id.value(), why)) + risk);
+              + (why == null ? "." : " (" + why + Preview10Texts.AFTER_LINK_REASON),
+          adviceFor(why == null ? Cause.OTHER : why.cause()) + risk);
     }
     boolean isReturning = LocalFindings.isReturning(id, status.configuration());
     if (member.lostDisk() || isReturning) {
@@ -137,11 +138,11 @@ final class MemberFindings {
     return null;
   }
 
-  private static String adviceFor(Silence reason) {
-    return switch (reason) {
-      case DOWN -> LegacyPhrases.START_SERVER;
+  private static String adviceFor(Cause cause) {
+    return switch (cause) {
+      case PORT_CLOSED -> Preview10Texts.START_SERVER;
       case BROKEN_LINK -> "Check the network to it.";
-      case WRONG_SERVER, PAUSED, CERTIFICATE, UNKNOWN -> LegacyPhrases.CHECK_SERVER;
+      default -> Preview10Texts.CHECK_SERVER;
     };
   }
 

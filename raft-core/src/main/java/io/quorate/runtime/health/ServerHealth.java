@@ -12,6 +12,7 @@ import io.quorate.runtime.request.RecentShare;
 import io.quorate.runtime.storage.DiskMonitor;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.Transport;
+import io.quorate.spi.Unreachable;
 import io.quorate.text.Failures;
 import io.quorate.text.FindingKind;
 import io.quorate.text.FindingKind.Trait;
@@ -101,7 +102,7 @@ public final class ServerHealth {
 
   /** Returns why this server has no connection to another one, or null. */
   @Nullable
-  String whyUnreachable(NodeId server) {
+  Unreachable whyUnreachable(NodeId server) {
     try {
       return transport.whyUnreachable(server);
     } catch (RuntimeException e) {

@@ -380,7 +380,8 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
       fail(RaftException.withReason(
           FailureReason.KEYS_OFF, new UnavailableException(refused.reason())));
     } else {
-      failBecause(refused.reason());
+      fail(RaftException.withReason(
+          FailureReason.KEY_REUSED, new CommandFailedException(refused.reason(), null)));
     }
   }
 

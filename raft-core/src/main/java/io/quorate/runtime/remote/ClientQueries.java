@@ -6,11 +6,12 @@ import io.quorate.ReadTimeoutException;
 import io.quorate.client.ClientRequest.Ask;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
+import io.quorate.client.Preview10Texts;
 import io.quorate.concurrent.RequestFuture;
 import io.quorate.model.Bytes;
 import io.quorate.runtime.apply.ClientAccess;
 import io.quorate.runtime.worker.Workers;
-import io.quorate.text.LegacyPhrases;
+import io.quorate.text.FailureReason;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +27,10 @@ record ClientQueries(ServedNode<?, ?> node, ClientAccess<?> rights, Workers work
       new ClientResponse(Outcome.DONE_WITH_NULL, 0, 0, Bytes.EMPTY);
 
   CompletableFuture<ClientResponse> ask(Ask ask, Duration timeout) {
-    UnaryOperator<Bytes> query = find("query", rights.queries(), ask);
+    UnaryOperator<Bytes> query = rights.queries().get(ask.query());
+    if (query == null) {
+      return refuse("query", rights.queries(), ask);
+    }
     Executor executor = rights.executors().get(ask.query());
     return node.admission()
         .read(
@@ -43,7 +47,10 @@ record ClientQueries(ServedNode<?, ?> node, ClientAccess<?> rights, Workers work
   /** Looks once within the timeout, and then waits for the rest of the given time. */
   CompletableFuture<ClientResponse> watch(Ask ask, Duration timeout, Duration wait) {
     long end = workers.nanoTime() + wait.toNanos();
-    Function<Bytes, Optional<Bytes>> watch = find("watch", rights.watches(), ask);
+    Function<Bytes, Optional<Bytes>> watch = rights.watches().get(ask.query());
+    if (watch == null) {
+      return refuse("watch", rights.watches(), ask);
+    }
     Supplier<Optional<ClientResponse>> condition = () ->
         watch.apply(ask.question()).map(answer -> new ClientResponse(Outcome.DONE, 0, 0, answer));
     return node.admission()
@@ -66,12 +73,11 @@ record ClientQueries(ServedNode<?, ?> node, ClientAccess<?> rights, Workers work
             : RequestFuture.failed(failure));
   }
 
-  private static <T> T find(String kind, Map<String, T> known, Ask ask) {
-    T found = known.get(ask.query());
-    if (found == null) {
-      throw new IllegalArgumentException(LegacyPhrases.UNKNOWN_NAME + kind + " \"" + ask.query()
-          + "\", but only " + known.keySet());
-    }
-    return found;
+  private static CompletableFuture<ClientResponse> refuse(
+      String kind, Map<String, ?> known, Ask ask) {
+    return Responses.refuse(
+        FailureReason.UNKNOWN_QUERY,
+        Preview10Texts.UNKNOWN_NAME + kind + " \"" + ask.query() + "\", but only "
+            + known.keySet());
   }
 }

@@ -12,13 +12,14 @@ import io.quorate.TransferFailedException;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.PredecessorField;
+import io.quorate.client.Preview10Texts;
 import io.quorate.client.ReasonField;
 import io.quorate.model.Bytes;
 import io.quorate.runtime.proposal.OutOfOrderException;
 import io.quorate.runtime.proposal.SessionEndedException;
 import io.quorate.text.FailureReason;
 import io.quorate.text.Failures;
-import io.quorate.text.LegacyPhrases;
+import io.quorate.text.QueryException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -63,7 +64,10 @@ final class Responses {
     }
     FailureReason reason = RaftException.reasonOf(failure);
     if (reason == FailureReason.KEYS_FULL && failure instanceof OverloadedException full) {
-      return keysFull(full.retryAfter().orElse(Duration.ZERO).toMillis());
+      // The command has used up its number, so its client must not send it again.
+      long millis = full.retryAfter().orElse(Duration.ZERO).toMillis();
+      return ReasonField.refusal(
+          Outcome.FAILED, reason, Preview10Texts.keysFullFor(millis), millis);
     }
     Outcome outcome = Outcome.FAILED;
     if (failure instanceof SessionEndedException) {
@@ -76,19 +80,16 @@ final class Responses {
     } else if (failure instanceof RaftException && !isFinal(failure)) {
       outcome = Outcome.TRY_AGAIN;
     }
-    return ReasonField.refusal(
-        outcome,
-        reason,
-        failure instanceof RaftException known
-            ? String.valueOf(known.getMessage())
-            : Failures.describe(failure));
+    return ReasonField.refusal(outcome, reason, textOf(failure));
   }
 
-  /** The command has used up its number, so its client must not send it again. */
-  private static ClientResponse keysFull(long millis) {
-    String text = millis == 0 ? LegacyPhrases.KEYS_FULL : LegacyPhrases.keysFullFor(millis);
-    return ReasonField.refusal(
-        Outcome.FAILED, FailureReason.KEYS_FULL, LegacyPhrases.NOT_APPLIED + text, millis);
+  private static String textOf(Throwable failure) {
+    if (failure instanceof RaftException known) {
+      return known.detail();
+    }
+    return failure instanceof QueryException
+        ? String.valueOf(failure.getMessage())
+        : Failures.describe(failure);
   }
 
   /** Returns whether another attempt would be a new request. */

@@ -8,6 +8,7 @@ import io.quorate.client.ClientResponse;
 import io.quorate.client.GroupIdentity;
 import io.quorate.client.IdempotencyKeyField;
 import io.quorate.client.IdentityFields;
+import io.quorate.client.Preview10Texts;
 import io.quorate.client.RelayedStatus;
 import io.quorate.client.RequestFlag;
 import io.quorate.client.WatchTimeoutField;
@@ -30,7 +31,6 @@ import io.quorate.model.GroupId;
 import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
 import io.quorate.model.StateDigest;
-import io.quorate.text.LegacyPhrases;
 import io.quorate.wire.Fields;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -60,7 +60,7 @@ class ExtensionPromiseTest {
     noteSignals();
     noteFields();
     noteIdentities();
-    facts.add("no room for a key: " + LegacyPhrases.keysFullFor(1_234));
+    facts.add("no room for a key: " + Preview10Texts.keysFullFor(1_234));
 
     new Frozen("raft-core", "extensions.txt").assertKept(facts);
   }

@@ -9,6 +9,7 @@ import io.quorate.core.api.StopReason.Remedy;
 import io.quorate.model.GroupId;
 import io.quorate.runtime.SteppedNode;
 import io.quorate.runtime.worker.NodeFailure;
+import io.quorate.spi.Unreachable;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +54,7 @@ class LocalFindingsTest {
   @DisplayName("a failed command is a problem only if its outcome stays open")
   void failedCommand() {
     LocalFindings localFindings = new LocalFindings(
-        GroupId.FIRST, 1, TimeUnit.SECONDS.toNanos(10), server -> "not connected");
+        GroupId.FIRST, 1, TimeUnit.SECONDS.toNanos(10), server -> Unreachable.of("not connected"));
     HealthFacts healthFacts =
         new HealthFacts(Long.MAX_VALUE, 7, Map.of(), Map.of(), List.of(), null, 0, null);
     assertThat(localFindings.isStuck(healthFacts, 7)).isFalse();

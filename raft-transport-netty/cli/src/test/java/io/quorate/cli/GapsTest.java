@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.status.MissingGroupReasons;
 import io.quorate.model.NodeId;
+import io.quorate.spi.Unreachable;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.overview.Overview;
 import io.quorate.transport.netty.overview.Overview.Unanswered;
@@ -23,7 +24,7 @@ class GapsTest {
 
   private final List<String> warnings = new ArrayList<>();
 
-  private static Overview overview(Map<NodeId, String> silent, List<Unanswered> unanswered) {
+  private static Overview overview(Map<NodeId, Unreachable> silent, List<Unanswered> unanswered) {
     return new Overview(
         new TreeMap<>(),
         new TreeMap<>(Map.of(N1, NodeAddress.of("n1:1"))),
@@ -48,8 +49,10 @@ class GapsTest {
   void aServerOfAnotherClusterNeedsNoStart() {
     String reason = "n7:1 belongs to another cluster of the same name";
 
-    assertThat(
-            MissingGroupReasons.of(overview(Map.of(), List.of(new Unanswered(N7, null, reason)))))
+    assertThat(MissingGroupReasons.of(overview(
+            Map.of(),
+            List.of(new Unanswered(
+                N7, null, new Unreachable(Unreachable.Cause.WRONG_SERVER, reason))))))
         .singleElement()
         .asString()
         .contains(reason, "check --identity")
@@ -59,12 +62,16 @@ class GapsTest {
   @Test
   void aListThatBreaksOffFailsEveryCommand() {
     assertFailsEveryCommand(
-        overview(Map.of(N1, "timeout"), List.of()), N1, "n1 has not told all its groups (timeout)");
+        overview(Map.of(N1, Unreachable.of("timeout")), List.of()),
+        N1,
+        "n1 has not told all its groups (timeout)");
   }
 
   @Test
   void anOldServerWithAKnownAddressExcusesNoOtherAddress() {
-    Overview overview = overview(Map.of(N3, "down"), List.of(new Unanswered(N7, null, "down")));
+    Overview overview = overview(
+        Map.of(N3, Unreachable.of("down")),
+        List.of(new Unanswered(N7, null, Unreachable.of("down"))));
 
     assertThat(MissingGroupReasons.without(N3, overview, warnings::add))
         .singleElement()
@@ -76,10 +83,10 @@ class GapsTest {
 
   @Test
   void theAddressOfTheOldServerIsExcusedWithAWarning() {
-    Unanswered own = new Unanswered(NodeAddress.of("n3:1"), N3, "down");
+    Unanswered own = new Unanswered(NodeAddress.of("n3:1"), N3, Unreachable.of("down"));
 
     assertThat(MissingGroupReasons.without(
-            N3, overview(Map.of(N3, "down"), List.of(own)), warnings::add))
+            N3, overview(Map.of(N3, Unreachable.of("down")), List.of(own)), warnings::add))
         .isEmpty();
     assertThat(warnings).singleElement().asString().startsWith("n3:1 does not answer");
   }

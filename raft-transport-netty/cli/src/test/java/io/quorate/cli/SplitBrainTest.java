@@ -14,6 +14,7 @@ import io.quorate.model.Finding;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
+import io.quorate.spi.Unreachable;
 import io.quorate.transport.netty.overview.Overview;
 import java.util.List;
 import java.util.Map;
@@ -101,7 +102,8 @@ class SplitBrainTest {
   @DisplayName("a member that does not answer is a problem, even if the leader sees none")
   void silentMember() {
     ClusterStatus status = ClusterStatus.of(
-        List.of(report(A, A, 2, ALL), report(B, A, 2, ALL)), Map.of(C, "c:1 does not answer"));
+        List.of(report(A, A, 2, ALL), report(B, A, 2, ALL)),
+        Map.of(C, Unreachable.of("c:1 does not answer")));
 
     assertThat(status.isHealthy()).isFalse();
     assertThat(status.text().toString())

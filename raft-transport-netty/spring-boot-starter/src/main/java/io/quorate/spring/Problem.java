@@ -7,13 +7,14 @@ import io.quorate.NodeStoppedException;
 import io.quorate.NotLeaderException;
 import io.quorate.OutcomeUnknownException;
 import io.quorate.OverloadedException;
+import io.quorate.RaftException;
 import io.quorate.ReadTimeoutException;
 import io.quorate.UnavailableException;
 import io.quorate.json.RefusedException;
 import io.quorate.structures.LimitExceededException;
 import io.quorate.structures.LockOwnershipLostException;
+import io.quorate.text.FailureReason;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 
 /** What a failure of Quorate means for a caller over HTTP. The texts reveal nothing of a server. */
@@ -62,9 +63,7 @@ enum Problem {
       return Optional.of(failed.isKeyReused() ? KEY_REUSED : failed.isInvalid() ? REFUSED : FAILED);
     }
     if (failure instanceof OutcomeUnknownException unknown) {
-      // A blocking method throws a copy.
-      String repeat = OutcomeUnknownException.ofRepeat().getMessage();
-      Problem lost = Objects.equals(unknown.getMessage(), repeat) ? APPLIED : HANDLED;
+      Problem lost = RaftException.reasonOf(unknown) == FailureReason.REPEAT ? APPLIED : HANDLED;
       return Optional.of(unknown.isHandled() ? lost : OUTCOME_UNKNOWN);
     }
     if (NodeRegistrar.HAS_JSON && failure instanceof RefusedException) {

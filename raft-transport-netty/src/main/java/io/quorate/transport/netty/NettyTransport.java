@@ -10,6 +10,7 @@ import io.quorate.model.Finding;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.spi.Transport;
+import io.quorate.spi.Unreachable;
 import io.quorate.text.UserInput;
 import io.quorate.transport.netty.cluster.ClusterRegistry;
 import io.quorate.transport.netty.cluster.GroupView;
@@ -266,10 +267,10 @@ public final class NettyTransport implements Transport {
   }
 
   @Override
-  public @Nullable String whyUnreachable(NodeId server) {
+  public @Nullable Unreachable whyUnreachable(NodeId server) {
     RunningTransport current = running;
     return current == null
-        ? "the transport is closed"
+        ? Unreachable.of("the transport is closed")
         : current.reachability.whyUnreachable(server);
   }
 

@@ -20,7 +20,6 @@ import io.quorate.structures.state.Command.Renewal;
 import io.quorate.structures.state.Command.SetLimits;
 import io.quorate.structures.state.Command.Write;
 import io.quorate.structures.state.Result.Status;
-import io.quorate.text.LegacyPhrases;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -297,6 +296,6 @@ public final class Formats {
 
   private static IllegalArgumentException unknown(String what, long number) {
     return new IllegalArgumentException(
-        "this release of " + LegacyPhrases.UNKNOWN_KIND + what + " " + number);
+        "this release of raft-structures does not know the " + what + " " + number);
   }
 }

@@ -3,19 +3,19 @@ package io.quorate.cli.cluster;
 
 import io.quorate.Codec;
 import io.quorate.Query;
+import io.quorate.RaftException;
 import io.quorate.cli.console.JsonText;
 import io.quorate.cli.console.Output;
 import io.quorate.cli.console.UsageException;
 import io.quorate.concurrent.Waits;
 import io.quorate.model.Bytes;
-import io.quorate.text.LegacyPhrases;
 import io.quorate.text.Printable;
 import io.quorate.text.UserInput;
 import io.quorate.transport.netty.RaftClient;
 import java.io.IOException;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -35,9 +35,9 @@ public final class QueryCommand extends ClusterCommand {
   private static final int REFUSED = 3;
   private static final int MAX_BYTES = 16 << 20;
 
-  /** The failure of a server that cannot decode a query, which reaches a client only as text. */
-  private static final Pattern UNDECODABLE = Pattern.compile(
-      "failed: \\S+ (?:com\\.fasterxml(?!\\S+Definition)\\S+ |(?=null is no call))(.*)");
+  /** The parts of a decoder's failure that mean nothing to the author of a query. */
+  private static final Pattern NOISE =
+      Pattern.compile("^.*? failed: (?:\\w+\\.[\\w.$]+: ){0,2}|Source: [^;]{0,999}; ");
 
   @Parameters(
       arity = "0..1",
@@ -90,13 +90,14 @@ public final class QueryCommand extends ClusterCommand {
 
   private static RuntimeException explain(CompletionException failure) {
     String reason = Output.reasonOf(failure);
-    Matcher undecodable = UNDECODABLE.matcher(reason);
-    if (undecodable.find()) {
-      return new UsageException("the service cannot read the query: "
-          + undecodable.group(1).replaceAll("Source: [^;]{0,999}; ", ""));
-    }
-    return reason.contains(LegacyPhrases.UNKNOWN_NAME + "query")
-        ? new IllegalStateException("this is no typed service: " + reason, failure)
-        : failure;
+    return switch (RaftException.reasonOf(
+        Objects.requireNonNullElse(failure.getCause(), failure))) {
+      case UNREADABLE ->
+        new UsageException(
+            "the service cannot read the query: " + NOISE.matcher(reason).replaceAll(""));
+      case UNKNOWN_QUERY ->
+        new IllegalStateException("this is no typed service: " + reason, failure);
+      default -> failure;
+    };
   }
 }

@@ -6,8 +6,6 @@ import io.quorate.cli.ui.ClusterMonitor;
 import io.quorate.cli.ui.PageServer;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
-import io.quorate.text.LegacyPhrases;
-import io.quorate.text.Silence;
 import io.quorate.transport.netty.RaftClient;
 import io.quorate.transport.netty.overview.LiveOverview;
 import io.quorate.transport.netty.overview.Overview;
@@ -16,7 +14,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -88,10 +85,10 @@ public final class UiCommand extends ClusterCommand {
   private static boolean isDown(Overview overview) {
     return overview.addresses().isEmpty()
         && overview.unanswered().stream()
-            .map(Overview.Unanswered::reason)
-            .noneMatch(why -> LegacyPhrases.refusesHandshake(why)
-                || why.contains("TLS")
-                || Set.of(Silence.WRONG_SERVER, Silence.CERTIFICATE).contains(Silence.of(why)));
+            .allMatch(given -> switch (given.reason().cause()) {
+              case WRONG_SERVER, CERTIFICATE, REFUSED, HANG_UP -> false;
+              case BROKEN_LINK, PAUSED, PORT_CLOSED, TIMEOUT, OTHER -> true;
+            });
   }
 
   private InetSocketAddress address() {

@@ -3,6 +3,7 @@ package io.quorate.cli.console;
 
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
+import io.quorate.text.Failures;
 import io.quorate.transport.netty.overview.Overview;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -101,8 +102,9 @@ public final class GroupResults {
       lines.add(unchangedWords + ": " + GroupFormat.describe(unchanged) + ".");
     }
     Map<String, List<GroupId>> reasons = new LinkedHashMap<>();
-    failed.forEach((group, why) ->
-        reasons.computeIfAbsent(withoutProgress(why), _ -> new ArrayList<>()).add(group));
+    failed.forEach((group, why) -> reasons
+        .computeIfAbsent(Failures.withoutNumbers(why), _ -> new ArrayList<>())
+        .add(group));
     reasons.values().stream().limit(MAX_REASONS).forEach(groups -> lines.add(failure(groups)));
     if (reasons.size() > MAX_REASONS) {
       lines.add(
@@ -112,11 +114,6 @@ public final class GroupResults {
     lines.add(last);
     output.print(map, String.join(System.lineSeparator(), lines));
     return isSuccess() ? 0 : 1;
-  }
-
-  /** Hides how far a new server has caught up, which differs in each group. */
-  private static String withoutProgress(String reason) {
-    return reason.replaceAll("\\b\\d+ of \\d+ entries, round \\d+", "#");
   }
 
   private String failure(List<GroupId> groups) {

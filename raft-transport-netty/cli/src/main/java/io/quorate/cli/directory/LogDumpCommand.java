@@ -10,6 +10,7 @@ import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;
 import io.quorate.model.RecoveredLog;
 import io.quorate.model.internal.CommandOutcome;
+import io.quorate.spi.disk.DirectoryInUseException;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -69,9 +70,8 @@ final class LogDumpCommand extends DirectoryCommand {
     }
     try (StoppedServer server = StoppedServer.openUntilDamage(directory)) {
       dump(server.log(), server.id().toString(), server::requireWholeLog);
-    } catch (IOException e) {
-      String why = Output.reasonOf(e);
-      throw why.contains(" is in use by ") ? new IOException(why + ", or add --running", e) : e;
+    } catch (DirectoryInUseException e) {
+      throw new IOException(Output.reasonOf(e) + ", or add --running", e);
     }
     return 0;
   }

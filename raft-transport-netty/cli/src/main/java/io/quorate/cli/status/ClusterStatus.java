@@ -8,6 +8,7 @@ import io.quorate.model.Finding;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
+import io.quorate.spi.Unreachable;
 import io.quorate.text.FindingKind.Trait;
 import io.quorate.transport.netty.overview.Overview;
 import java.util.ArrayList;
@@ -43,7 +44,7 @@ public record ClusterStatus(
    * @param answers answer of each server, at least one
    * @param silent servers that have not answered at all, with the reasons
    */
-  public static ClusterStatus of(List<ServerReport> answers, Map<NodeId, String> silent) {
+  public static ClusterStatus of(List<ServerReport> answers, Map<NodeId, Unreachable> silent) {
     RaftStatus best = best(answers);
     Map<NodeId, @Nullable RaftStatus> known = new TreeMap<>();
     best.configuration().members().forEach(member -> known.put(member, null));

@@ -7,9 +7,9 @@ import io.quorate.ServerReport;
 import io.quorate.model.Finding;
 import io.quorate.model.Member;
 import io.quorate.model.NodeId;
+import io.quorate.spi.Unreachable;
+import io.quorate.spi.Unreachable.Cause;
 import io.quorate.text.FindingKind;
-import io.quorate.text.LegacyPhrases;
-import io.quorate.text.Silence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,26 +21,17 @@ import org.jspecify.annotations.Nullable;
  * advises from its own view, in which a cut link looks like a dead server or a lost majority.
  */
 public final class Diagnosis {
-  /** The advice if a server answers at a member's address, but not with the expected identity. */
-  public static final String WRONG_SERVER =
-      "A server runs at its address, but lacks the identity. Check --server, --identity and the member's address.";
-
-  /** The advice if the port of a silent server is open. */
-  public static final String PAUSED =
-      "Its port accepts connections, but nothing answers. Its process is probably paused or overloaded, or a proxy in front of it leads nowhere. Resume or restart it, and keep the others running.";
-
-  /** The advice if TLS fails between the tool and a server. */
-  public static final String CERTIFICATE =
-      "Its port is open, but TLS fails. If that lasts, compare its certificate and its ca.crt with those of this command, and restart no server before they fit.";
 
   private static final String NO_ANSWER = "no-answer";
 
+  private final List<ServerReport> answers;
   private final List<RaftStatus> statuses;
   private final RaftStatus best;
   private final List<NodeId> running;
   private final List<Finding> reported;
 
   private Diagnosis(List<ServerReport> answers) {
+    this.answers = answers;
     statuses = answers.stream().map(ServerReport::status).toList();
     best = ClusterStatus.best(answers);
     running = statuses.stream()
@@ -56,13 +47,13 @@ public final class Diagnosis {
    *
    * @param silent servers that have not answered at all, with the reasons
    */
-  public static List<Finding> of(List<ServerReport> answers, Map<NodeId, String> silent) {
+  public static List<Finding> of(List<ServerReport> answers, Map<NodeId, Unreachable> silent) {
     Diagnosis diagnosis = new Diagnosis(answers);
     List<Finding> findings = new ArrayList<>();
     diagnosis.reported.forEach(
         finding -> diagnosis.correct(finding, silent).ifPresent(findings::add));
     for (NodeId member : diagnosis.best.configuration().members()) {
-      String why = silent.get(member);
+      Unreachable why = silent.get(member);
       if (diagnosis.statusOf(member).isEmpty()
           && (why == null || !diagnosis.has(NO_ANSWER, member))) {
         findings.add(why == null ? notRunning(member) : noAnswer(member, why));
@@ -71,30 +62,41 @@ public final class Diagnosis {
     return findings;
   }
 
-  /**
-   * Returns whether a server's disk explains why the leader does not hear it. A server sends
-   * nothing in a term that it has not stored. The leader names a missing connection in parentheses.
-   */
-  public static boolean isMutedByDisk(Finding noAnswer, List<Finding> findings) {
-    return !noAnswer.problem().endsWith(LegacyPhrases.AFTER_LINK_REASON)
-        && findings.stream()
-            .anyMatch(other ->
-                FindingKind.DISK_SLOW.is(other.kind()) && other.server().equals(noAnswer.server()));
+  /** Returns the advice about a server that does not answer this tool. */
+  public static String adviceOn(Unreachable silence) {
+    return switch (silence.cause()) {
+      case WRONG_SERVER ->
+        "A server runs at its address, but lacks the identity. Check --server, --identity and the member's address.";
+      case PAUSED ->
+        "Its port accepts connections, but nothing answers. Its process is probably paused or overloaded, or a proxy in front of it leads nowhere. Resume or restart it, and keep the others running.";
+      case CERTIFICATE ->
+        "Its port is open, but TLS fails. If that lasts, compare its certificate and its ca.crt with those of this command, and restart no server before they fit.";
+      case PORT_CLOSED ->
+        "Nothing listens at its address. Read its log and start it, or replace it if it is gone for good. If it runs, check that --server has its address for clients.";
+      case BROKEN_LINK, REFUSED, HANG_UP, TIMEOUT, OTHER ->
+        "Check its process, its machine and the network. If it runs, check that --server has its address for clients.";
+    };
   }
 
-  private static Finding noAnswer(NodeId member, String why) {
+  /**
+   * Returns whether a server's disk explains why the leader does not hear it. A server sends
+   * nothing in a term that it has not stored. If it knows the leader, the leader's messages arrive.
+   */
+  public static boolean isMutedByDisk(NodeId server, List<ServerReport> answers) {
+    NodeId leader = ClusterStatus.best(answers).self();
+    return answers.stream()
+        .filter(answer -> answer.status().self().equals(server)
+            && leader.equals(answer.status().leader()))
+        .flatMap(answer -> answer.health().findings().stream())
+        .anyMatch(finding -> FindingKind.DISK_SLOW.is(finding.kind()));
+  }
+
+  private static Finding noAnswer(NodeId member, Unreachable why) {
     return new Finding(
         NO_ANSWER,
         member,
         member + " does not answer this command (" + why + "), so its health is unknown.",
-        switch (Silence.of(why)) {
-          case WRONG_SERVER -> WRONG_SERVER;
-          case PAUSED -> PAUSED;
-          case CERTIFICATE -> CERTIFICATE;
-          case DOWN, BROKEN_LINK, UNKNOWN ->
-            LegacyPhrases.START_SERVER
-                + " If it runs, check that --server has its address for clients.";
-        });
+        adviceOn(why));
   }
 
   private static Finding notRunning(NodeId member) {
@@ -106,7 +108,7 @@ public final class Diagnosis {
             + " from the group. If it is just starting, wait.");
   }
 
-  private Optional<Finding> correct(Finding finding, Map<NodeId, String> silent) {
+  private Optional<Finding> correct(Finding finding, Map<NodeId, Unreachable> silent) {
     return switch (finding.kind()) {
       case NO_ANSWER -> correctNoAnswer(finding, silent.get(finding.server()));
       case "no-leader" -> correctNoLeader(finding);
@@ -115,21 +117,21 @@ public final class Diagnosis {
     };
   }
 
-  private Optional<Finding> correctNoAnswer(Finding finding, @Nullable String silence) {
+  private Optional<Finding> correctNoAnswer(Finding finding, @Nullable Unreachable silence) {
     NodeId server = finding.server();
     if (running.contains(server)) {
       return isLinkReported(server)
           ? Optional.empty()
           : advise(
               finding,
-              isMutedByDisk(finding, reported)
+              isMutedByDisk(server, answers)
                   ? server + " runs, but waits for its disk. Repair that disk."
                   : server
                       + " runs. Check the network between it and the leader, and its address.");
-    } else if (Silence.of(silence) == Silence.PAUSED) {
-      return adviseOnServer(finding, PAUSED);
-    } else if (Silence.of(silence) == Silence.CERTIFICATE) {
-      return adviseOnServer(finding, CERTIFICATE);
+    } else if (silence != null
+        && (silence.cause() == Cause.PAUSED || silence.cause() == Cause.CERTIFICATE)) {
+      boolean hasSpare = Availability.of(answers, Baseline.NONE).spare() > 0;
+      return advise(finding, adviceOn(silence) + (hasSpare ? "" : " No further server may fail."));
     } else if (silence == null
         && statusOf(server).isEmpty()
         && best.configuration().isMember(server)) {
@@ -139,21 +141,16 @@ public final class Diagnosis {
   }
 
   private Optional<Finding> correctStuck(Finding finding) {
-    if (!running.containsAll(best.configuration().members())) {
-      return Optional.of(finding);
-    }
-    boolean areAllStuck = statuses.size() > 1
+    boolean areAllStuck = running.containsAll(best.configuration().members())
+        && statuses.size() > 1
         && statuses.stream()
             .allMatch(status ->
                 status.stalledIndex() != 0 || has(FindingKind.STATE_MACHINE.id(), status.self()));
-    return advise(
-        finding,
-        areAllStuck
-            ? "All servers are stuck, so suspect the command or the code of apply: a restart or a new leader is unlikely to help. Find the blocked thread with jstack. Stored writes can still take effect. If the stack shows that apply never ends, follow \"A poison command stops a server\" in docs/operate/recovery.md."
-            : finding
-                .advice()
-                .replace(
-                    LegacyPhrases.START_OTHERS, "All servers run, so look at their findings."));
+    return areAllStuck
+        ? advise(
+            finding,
+            "All servers are stuck, so suspect the command or the code of apply: a restart or a new leader is unlikely to help. Find the blocked thread with jstack. Stored writes can still take effect. If the stack shows that apply never ends, follow \"A poison command stops a server\" in docs/operate/recovery.md.")
+        : Optional.of(finding);
   }
 
   private Optional<Finding> correctNoLeader(Finding finding) {
@@ -215,16 +212,6 @@ public final class Diagnosis {
 
   private Optional<RaftStatus> statusOf(NodeId server) {
     return statuses.stream().filter(status -> status.self().equals(server)).findFirst();
-  }
-
-  /** Replaces the leader's advice about a silent server, and keeps its warning about the others. */
-  private static Optional<Finding> adviseOnServer(Finding finding, String advice) {
-    return advise(
-        finding,
-        finding
-            .advice()
-            .replace(LegacyPhrases.START_SERVER, advice)
-            .replace(LegacyPhrases.CHECK_SERVER, advice));
   }
 
   private static Optional<Finding> advise(Finding finding, String advice) {

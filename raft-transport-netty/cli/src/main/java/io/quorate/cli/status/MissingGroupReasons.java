@@ -2,7 +2,7 @@
 package io.quorate.cli.status;
 
 import io.quorate.model.NodeId;
-import io.quorate.text.Silence;
+import io.quorate.spi.Unreachable.Cause;
 import io.quorate.transport.netty.overview.Overview;
 import io.quorate.transport.netty.overview.Overview.Unanswered;
 import java.util.ArrayList;
@@ -63,7 +63,7 @@ public final class MissingGroupReasons {
   }
 
   private static String describe(Unanswered given) {
-    if (Silence.of(given.reason()) == Silence.WRONG_SERVER) {
+    if (given.reason().cause() == Cause.WRONG_SERVER) {
       return given.reason()
           + ". That server runs, so check --identity, or leave its address out of --server.";
     }

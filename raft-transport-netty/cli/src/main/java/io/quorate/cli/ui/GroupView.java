@@ -18,6 +18,7 @@ import io.quorate.model.Finding;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
+import io.quorate.spi.Unreachable;
 import io.quorate.text.FindingKind;
 import io.quorate.text.FindingKind.Trait;
 import java.util.ArrayList;
@@ -47,7 +48,7 @@ record GroupView(
    * @param silent servers that have not answered, with the reasons
    */
   static GroupView of(
-      GroupId id, List<ServerReport> reports, Map<NodeId, String> silent, Baseline baseline) {
+      GroupId id, List<ServerReport> reports, Map<NodeId, Unreachable> silent, Baseline baseline) {
     RaftStatus best = ClusterStatus.best(reports);
     List<MemberState> members = MemberState.allOf(reports, baseline);
     long commit = reports.stream()
@@ -62,7 +63,7 @@ record GroupView(
       if (!FindingKind.NO_ANSWER.is(finding.kind())
           || !answering(members).contains(finding.server())) {
         findings.add(finding);
-      } else if (!Diagnosis.isMutedByDisk(finding, diagnosed)) {
+      } else if (!Diagnosis.isMutedByDisk(finding.server(), reports)) {
         findings.add(cutOff(finding.server(), best));
       }
     }

@@ -9,6 +9,7 @@ import io.quorate.client.ClientResponse;
 import io.quorate.client.HeldLock;
 import io.quorate.client.ReasonField;
 import io.quorate.model.GroupId;
+import io.quorate.spi.Unreachable;
 import io.quorate.text.FailureReason;
 import io.quorate.text.Printable;
 import io.quorate.transport.netty.overview.Overview;
@@ -115,13 +116,14 @@ final class LockLists {
   }
 
   private synchronized void onAnswer(
-      Listing listing, @Nullable ClientResponse response, String why) {
+      Listing listing, @Nullable ClientResponse response, Unreachable why) {
     long now = millis.getAsLong();
     boolean isRefused = response != null && response.outcome() == ClientResponse.Outcome.REFUSED;
     listing.time = now;
     listing.dueAt = now + (isRefused ? REFUSAL_MILLIS : REFRESH_MILLIS);
     if (response == null || response.outcome() != ClientResponse.Outcome.DONE) {
-      String reason = response == null ? why : Printable.of(response.content().toUtf8());
+      String reason =
+          response == null ? why.text() : Printable.of(response.content().toUtf8());
       FailureReason cause = response == null ? FailureReason.OTHER : ReasonField.in(response);
       listing.isOtherGroup = cause == FailureReason.NOT_STRUCTURES;
       listing.obstacle = "The servers do not tell their locks: " + reason + ".";

@@ -12,8 +12,8 @@ import io.quorate.cli.status.ServiceSummary;
 import io.quorate.model.Finding;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
+import io.quorate.spi.Unreachable;
 import io.quorate.text.FindingKind;
-import io.quorate.text.Silence;
 import io.quorate.transport.netty.overview.Overview;
 import io.quorate.transport.netty.overview.RelayRound;
 import java.util.ArrayList;
@@ -55,7 +55,7 @@ record Notice(Level level, String kind, String problem, String advice, List<Grou
   }
 
   /** Returns the findings of the groups, and one for each silent server that none of them names. */
-  static List<Notice> ofGroups(Collection<GroupView> groups, Map<NodeId, String> silent) {
+  static List<Notice> ofGroups(Collection<GroupView> groups, Map<NodeId, Unreachable> silent) {
     Map<Key, List<Occurrence>> merged = new LinkedHashMap<>();
     for (GroupView group : groups) {
       List<Finding> findings = new ArrayList<>(group.findings());
@@ -80,13 +80,13 @@ record Notice(Level level, String kind, String problem, String advice, List<Grou
         Level.BAD,
         FindingKind.NO_ANSWER.id(),
         given.address() + " does not answer (" + given.reason() + ").",
-        adviceOn(Silence.of(given.reason())));
+        Diagnosis.adviceOn(given.reason()));
   }
 
   /** The way in which the tool's own request has failed tells a dead server from a paused one. */
-  private static Notice of(List<Occurrence> all, Map<NodeId, String> silent) {
+  private static Notice of(List<Occurrence> all, Map<NodeId, Unreachable> silent) {
     Finding finding = all.get(0).finding;
-    String silence = silent.get(finding.server());
+    Unreachable silence = silent.get(finding.server());
     long others = all.stream().map(one -> one.finding.server()).distinct().count() - 1;
     String problem = finding.problem()
         + (others == 0
@@ -96,7 +96,7 @@ record Notice(Level level, String kind, String problem, String advice, List<Grou
     String advice = finding.advice();
     if (silence != null && FindingKind.NO_ANSWER.is(finding.kind())) {
       problem = finding.server() + " does not answer (" + silence + ").";
-      advice = adviceOn(Silence.of(silence));
+      advice = Diagnosis.adviceOn(silence);
     }
     Level level = all.stream()
         .map(one -> one.group.levelOf(one.finding))
@@ -104,18 +104,6 @@ record Notice(Level level, String kind, String problem, String advice, List<Grou
         .orElseThrow();
     List<GroupId> groups = all.stream().map(one -> one.group.id()).distinct().toList();
     return new Notice(level, finding.kind(), problem, advice, groups);
-  }
-
-  private static String adviceOn(Silence reason) {
-    return switch (reason) {
-      case WRONG_SERVER -> Diagnosis.WRONG_SERVER;
-      case DOWN ->
-        "Nothing listens at its address, so its process has probably ended. Read its log and start it, or replace it if it is gone for good.";
-      case PAUSED -> Diagnosis.PAUSED;
-      case CERTIFICATE -> Diagnosis.CERTIFICATE;
-      case BROKEN_LINK, UNKNOWN ->
-        "Its process may be paused or overloaded, or its machine or the network may be down. Look at the process first.";
-    };
   }
 
   /** Returns what limits the tool's view, and the groups that nobody runs. */

@@ -11,7 +11,8 @@ import io.quorate.model.Finding;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
-import io.quorate.text.LegacyPhrases;
+import io.quorate.spi.Unreachable;
+import io.quorate.spi.Unreachable.Cause;
 import io.quorate.transport.netty.overview.Overview;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,6 +36,7 @@ class ServiceSummaryTest {
     long applied = 10;
     boolean answers = true;
     boolean isReady = true;
+    boolean hearsLeader = true;
 
     Server(String id) {
       this.id = NodeId.of(id);
@@ -71,7 +73,7 @@ class ServiceSummaryTest {
         .toList();
     var members = ClusterConfiguration.ofVoters(List.of(a.id, b.id, c.id));
     RaftRole role = leads ? RaftRole.LEADER : RaftRole.FOLLOWER;
-    NodeId known = leader == null ? null : leader.id;
+    NodeId known = leader == null || !server.hearsLeader ? null : leader.id;
     return new ServerReport(
         new RaftStatus(
             server.id,
@@ -207,7 +209,7 @@ class ServiceSummaryTest {
     assertThat(after(0)).isEqualTo(NO_COMMIT);
   }
 
-  private String adviceOn(String kind, Map<NodeId, String> silent) {
+  private String adviceOn(String kind, Map<NodeId, Unreachable> silent) {
     return Diagnosis.of(reports(), silent).stream()
         .filter(finding -> finding.kind().equals(kind))
         .findFirst()
@@ -220,6 +222,8 @@ class ServiceSummaryTest {
     a.report("no-answer", b);
     b.report("disk-slow", b);
     assertThat(adviceOn("no-answer", Map.of())).contains("disk").doesNotContain("Start", "network");
+    b.hearsLeader = false;
+    assertThat(adviceOn("no-answer", Map.of())).contains("network");
     leader = null;
     a.report("no-leader", a);
     assertThat(adviceOn("no-leader", Map.of())).contains("network");
@@ -230,21 +234,21 @@ class ServiceSummaryTest {
   @Test
   void nobodyIsToldToStartAServerThatRefusesACertificate() {
     b.answers = false;
-    var silent = Map.of(b.id, "b:1: no known authority has issued the certificate");
+    var silent = Map.of(b.id, new Unreachable(Cause.CERTIFICATE, "any words"));
     assertThat(adviceOn("no-answer", silent)).contains("restart no server");
-    a.findings.add(
-        new Finding("no-answer", b.id, "It is so.", LegacyPhrases.CHECK_SERVER + " No spare."));
-    assertThat(adviceOn("no-answer", silent)).contains("restart no server", "No spare.");
+    a.report("no-answer", b);
+    assertThat(adviceOn("no-answer", silent))
+        .contains("restart no server", "No further server may fail.");
   }
 
   @Test
   void nobodyIsToldToStartAPausedServer() {
     b.answers = false;
-    var silent = Map.of(b.id, "b:1: no handshake in time");
-    assertThat(adviceOn("no-answer", silent)).isEqualTo(Diagnosis.PAUSED);
+    var silent = Map.of(b.id, new Unreachable(Cause.PAUSED, "b:1 refuses connections"));
+    assertThat(adviceOn("no-answer", silent)).contains("Resume or restart it");
     a.report("no-answer", b);
-    assertThat(adviceOn("no-answer", silent)).isEqualTo(Diagnosis.PAUSED);
-    a.findings.set(0, new Finding("no-answer", b.id, "It is so.", LegacyPhrases.CHECK_SERVER));
-    assertThat(adviceOn("no-answer", silent)).isEqualTo(Diagnosis.PAUSED);
+    assertThat(adviceOn("no-answer", silent))
+        .contains("Resume or restart it")
+        .doesNotContain("Start it");
   }
 }

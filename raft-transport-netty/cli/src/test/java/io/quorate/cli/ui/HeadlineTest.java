@@ -13,6 +13,7 @@ import io.quorate.model.GroupId;
 import io.quorate.model.Member;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
+import io.quorate.spi.Unreachable;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.overview.Overview;
 import java.time.Duration;
@@ -89,8 +90,8 @@ class HeadlineTest {
   }
 
   private GroupView group(long id, @Nullable String leader, String answering) {
-    Map<NodeId, String> silent = new HashMap<>();
-    members.members().forEach(member -> silent.put(member, "down"));
+    Map<NodeId, Unreachable> silent = new HashMap<>();
+    members.members().forEach(member -> silent.put(member, Unreachable.of("down")));
     ids(answering).forEach(silent::remove);
     NodeId named = leader == null ? null : NodeId.of(leader);
     var reports = ids(answering).stream().map(self -> report(self, named)).toList();

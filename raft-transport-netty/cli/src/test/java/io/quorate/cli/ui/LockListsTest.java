@@ -15,6 +15,7 @@ import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
+import io.quorate.spi.Unreachable;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.overview.Overview;
 import java.util.List;
@@ -37,7 +38,7 @@ class LockListsTest {
   private final LockLists lists = new LockLists(
       (server, group, action, handler) -> {
         requests++;
-        handler.accept(answer, "");
+        handler.accept(answer, Unreachable.of(""));
       },
       () -> now);
 

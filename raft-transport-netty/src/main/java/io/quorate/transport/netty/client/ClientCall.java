@@ -155,7 +155,7 @@ public abstract class ClientCall<T> {
     } else {
       refusers.remove(server);
     }
-    String reason = String.valueOf(failure == null ? null : failure.getMessage());
+    String reason = RequestFailedException.reasonOf(failure).text();
     if (System.nanoTime() - deadline < 0) {
       obstacles.put(server, reason);
     } else {

@@ -8,7 +8,10 @@ import io.quorate.client.GroupIdentity;
 import io.quorate.client.IdentityFields;
 import io.quorate.client.OverviewPage;
 import io.quorate.model.GroupId;
+import io.quorate.spi.Unreachable;
+import io.quorate.spi.Unreachable.Cause;
 import io.quorate.transport.netty.NodeAddress;
+import io.quorate.transport.netty.link.RequestFailedException;
 import io.quorate.transport.netty.overview.ListedIdentities;
 import io.quorate.transport.netty.overview.OverviewRound;
 import io.quorate.transport.netty.route.TargetGroup;
@@ -93,28 +96,29 @@ final class OverviewServers implements OverviewRound.Servers {
       NodeAddress server,
       GroupId group,
       ClientRequest.Action action,
-      BiConsumer<@Nullable ClientResponse, String> handler) {
+      BiConsumer<@Nullable ClientResponse, Unreachable> handler) {
     long nanos = sender.servers().hasAnsweredSince(server, startedAt)
         ? timeoutNanos
         : Math.min(timeoutNanos, sender.attemptNanos);
     // The identities in the page of another member say nothing about this address.
     boolean isRelayed = action instanceof ClientRequest.ListGroupsOf;
     sender.askAbout(group, server, action, System.nanoTime() + nanos, (response, failure) -> {
-      String why = response == null
-          ? String.valueOf(failure == null ? null : failure.getMessage())
+      Unreachable why = response == null
+          ? RequestFailedException.reasonOf(failure)
           : isRelayed ? null : whyStranger(server, response);
       // A request can fail at once, and the round must not be entered twice.
-      loop.execute(() -> handler.accept(why == null ? response : null, why == null ? "" : why));
+      loop.execute(() ->
+          handler.accept(why == null ? response : null, why == null ? Unreachable.of("") : why));
     });
   }
 
-  private @Nullable String whyStranger(NodeAddress server, ClientResponse page) {
+  private @Nullable Unreachable whyStranger(NodeAddress server, ClientResponse page) {
     Map<GroupId, String> listed = new TreeMap<>();
     try {
       IdentityFields.listedIn(page)
           .forEach((group, named) -> listed.put(group, named.isKnown() ? named.toString() : ""));
     } catch (IllegalArgumentException e) {
-      return "the answer of " + server + " is unreadable: " + e.getMessage();
+      return Unreachable.of("the answer of " + server + " is unreadable: " + e.getMessage());
     }
     ExpectedIdentity<NodeAddress> expected = sender.guard().expected();
     if (expected.identity().isKnown()) {
@@ -122,7 +126,7 @@ final class OverviewServers implements OverviewRound.Servers {
     }
     String why = listed.isEmpty() ? null : identities.onPage(server, listed);
     teach(expected, identities, destination.group());
-    return why;
+    return why == null ? null : new Unreachable(Cause.WRONG_SERVER, why);
   }
 
   /** Passes the listed identity of a group on to a client of that group. */

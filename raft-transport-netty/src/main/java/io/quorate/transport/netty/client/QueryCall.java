@@ -4,6 +4,8 @@ package io.quorate.transport.netty.client;
 import io.quorate.ReadConsistency;
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientResponse;
+import io.quorate.client.ReasonField;
+import io.quorate.text.QueryException;
 import java.util.function.Function;
 
 /** A question to the state machine. */
@@ -66,7 +68,8 @@ public final class QueryCall<A> extends ClientCall<A> {
 
   @Override
   void fail(ClientResponse response) {
-    future.completeExceptionally(new IllegalArgumentException(
+    future.completeExceptionally(new QueryException(
+        ReasonField.in(response),
         "the query " + ask.query() + " failed: " + response.content().toUtf8()));
   }
 }

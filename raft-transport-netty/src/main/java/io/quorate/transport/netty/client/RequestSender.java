@@ -13,6 +13,7 @@ import io.quorate.client.ExpectedIdentity.Origin;
 import io.quorate.client.GroupIdentity;
 import io.quorate.client.IdentityFields;
 import io.quorate.client.PredecessorField;
+import io.quorate.client.Preview10Texts;
 import io.quorate.client.StatusFormat;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
@@ -333,7 +334,7 @@ final class RequestSender {
       ClientResponse response;
       Origin origin;
       try {
-        response = ClientResponse.fromBytes(bytes);
+        response = Preview10Texts.read(ClientResponse.fromBytes(bytes));
         origin = guard.judge(server, request, response);
       } catch (IllegalArgumentException e) {
         end(null, e);

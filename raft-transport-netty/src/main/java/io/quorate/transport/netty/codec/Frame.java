@@ -6,7 +6,6 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import io.quorate.model.Bytes;
-import io.quorate.text.LegacyPhrases;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
@@ -23,12 +22,6 @@ public final class Frame {
    * version.
    */
   public static final int MAX_BYTES = 64 << 20;
-
-  /**
-   * Beginning of the failure for a response that exceeds a frame. The failure has no code, so the
-   * clients of all releases recognize it by this text, which must never change.
-   */
-  public static final String RESPONSE_TOO_LARGE = LegacyPhrases.RESPONSE_TOO_LARGE;
 
   /** Size of the largest frame in a handshake. Strangers must not use much memory. */
   public static final int MAX_HANDSHAKE_BYTES = 4096;

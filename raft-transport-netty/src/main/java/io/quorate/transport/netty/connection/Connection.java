@@ -6,11 +6,13 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.quorate.message.Message;
+import io.quorate.spi.Unreachable.Cause;
 import io.quorate.transport.netty.codec.Frame;
 import io.quorate.transport.netty.codec.FrameDecoder;
 import io.quorate.transport.netty.codec.FrameEncoder;
 import io.quorate.transport.netty.codec.FrameEncoder.Payload;
 import io.quorate.transport.netty.codec.FrameType;
+import io.quorate.transport.netty.proto.Refusal;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.Future;
@@ -19,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A channel that carries frames. Confined to its event loop. */
 public final class Connection {
+  private static final String REFUSED = "refused: ";
+
   private final Channel channel;
   private final FrameDecoder decoder = new FrameDecoder(Frame.MAX_HANDSHAKE_BYTES);
   private final FrameWriter writer;
@@ -27,8 +31,8 @@ public final class Connection {
   private OutputState backlog = OutputState.NONE;
   private @Nullable String whyClosed;
 
-  /** Whether the first reason is that the other end has closed the connection. */
-  private boolean hasHungUp;
+  /** Cause of the first reason. Without any reason, the other end has closed the connection. */
+  private Cause cause = Cause.HANG_UP;
 
   /** Whether nothing has arrived for half of the time after which a connection counts as dead. */
   private boolean hasStalled;
@@ -136,9 +140,13 @@ public final class Connection {
     return decoder.bytesRead();
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // Nobody needs the result.
   public void close(String why) {
-    noteClosing(why);
+    close(Cause.OTHER, why);
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // Nobody needs the result.
+  public void close(Cause newCause, String why) {
+    noteClosing(newCause, why);
     channel.close();
   }
 
@@ -150,23 +158,23 @@ public final class Connection {
   }
 
   /** Notes why the connection will be closed. Only the first reason counts. */
-  public void noteClosing(String why) {
+  public void noteClosing(Cause newCause, String why) {
     if (whyClosed == null) {
+      cause = newCause;
       whyClosed = why;
     }
   }
 
-  /** Notes that the other end has closed the connection without a reason. */
-  public void noteHangUp(String why) {
-    hasHungUp |= whyClosed == null;
-    noteClosing(why);
+  /** Closes the connection, because the other end has refused this one. */
+  public void closeRefused(Refusal refusal) {
+    close(RefusalFrames.causeOf(refusal), REFUSED + refusal.getExplanation());
   }
 
-  /** Sends a last frame and closes the connection. */
-  public void writeAndClose(FrameType type, MessageLite header, String why) {
-    noteClosing(why);
+  /** Sends a refusal, and closes the connection. */
+  public void refuse(Refusal refusal) {
+    noteClosing(RefusalFrames.causeOf(refusal), REFUSED + refusal.getExplanation());
     channel
-        .writeAndFlush(writer.encode(type, header, Payload.NONE))
+        .writeAndFlush(writer.encode(FrameType.REFUSAL, refusal, Payload.NONE))
         .addListener(ChannelFutureListener.CLOSE);
   }
 
@@ -193,9 +201,7 @@ public final class Connection {
 
   /** Returns why the connection was closed before the end of its handshake. */
   public DialFailure failure() {
-    return new DialFailure(
-        hasHungUp || whyClosed == null ? DialFailure.Cause.HANG_UP : DialFailure.Cause.OTHER,
-        whyClosed());
+    return new DialFailure(cause, whyClosed());
   }
 
   /** Returns the address of the other end without the port. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.connection;
 
+import io.quorate.spi.Unreachable.Cause;
 import io.quorate.text.Printable;
 import io.quorate.transport.netty.RefusalReason;
 import io.quorate.transport.netty.proto.Refusal;
@@ -31,6 +32,14 @@ public final class RefusalFrames {
       }
     }
     return RefusalReason.OTHER;
+  }
+
+  static Cause causeOf(Refusal refusal) {
+    return switch (reasonOf(refusal)) {
+      case WRONG_CLUSTER -> Cause.WRONG_SERVER;
+      case UNTRUSTED -> Cause.CERTIFICATE;
+      default -> Cause.REFUSED;
+    };
   }
 
   private static RefusalCode codeOf(RefusalReason reason) {

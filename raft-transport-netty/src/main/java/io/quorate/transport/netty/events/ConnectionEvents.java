@@ -2,6 +2,7 @@
 package io.quorate.transport.netty.events;
 
 import io.quorate.model.NodeId;
+import io.quorate.spi.Unreachable.Cause;
 import io.quorate.text.LogLimit;
 import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.NodeAddress;
@@ -120,7 +121,7 @@ public final class ConnectionEvents {
       reachability.cannotConnect(node, address, why);
     }
     if (lane == Lane.LANE_CONSENSUS && problems.addUnreachable(node, address)) {
-      if (why.cause() == DialFailure.Cause.PORT_CLOSED) {
+      if (why.end() == Cause.PORT_CLOSED) {
         LOG.info("{}: waiting for {} to listen at {}", self, node, address);
       } else {
         LOG.info("{}: cannot connect to {} at {}, will try again: {}", self, node, address, why);

@@ -4,7 +4,8 @@ package io.quorate.transport.netty.events;
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
 import io.quorate.spi.Transport;
-import io.quorate.text.LegacyPhrases;
+import io.quorate.spi.Unreachable;
+import io.quorate.spi.Unreachable.Cause;
 import io.quorate.text.Printable;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.codec.ProtocolException;
@@ -32,7 +33,7 @@ public final class Reachability {
   private static final int MAX_SERVERS = 1_000;
 
   /** Failure to reach a server, with the newest reason. */
-  private record Outage(long since, String why) {}
+  private record Outage(long since, Unreachable why) {}
 
   /**
    * The last connection to a peer has ended after a long silence.
@@ -126,7 +127,7 @@ public final class Reachability {
     reached.remove(server);
     reachedByOthers.remove(server);
     updatePong();
-    noteOutage(server, why);
+    noteOutage(server, Unreachable.of(why));
   }
 
   void lost(NodeId server, boolean hasStalled) {
@@ -147,11 +148,11 @@ public final class Reachability {
     noteOutage(server, why.describe(address));
   }
 
-  private void noteOutage(NodeId server, String why) {
+  private void noteOutage(NodeId server, Unreachable why) {
     if (peers.contains(server)) {
       outages.merge(
           server,
-          new Outage(clock.getAsLong(), Printable.of(why)),
+          new Outage(clock.getAsLong(), new Unreachable(why.cause(), Printable.of(why.text()))),
           (former, next) -> new Outage(former.since, next.why));
     }
   }
@@ -204,11 +205,12 @@ public final class Reachability {
 
   /** Returns why this server does not reach another one, or null. */
   @Nullable
-  public String whyUnreachable(NodeId server) {
+  public Unreachable whyUnreachable(NodeId server) {
     Stall stall = recentStall(server);
     if (stall != null && stall.isRepeated && callers.contains(server)) {
-      return server + LegacyPhrases.RUNS
-          + ", but each connection to it stalls, as with a wrong MTU";
+      return new Unreachable(
+          Cause.BROKEN_LINK,
+          server + " runs, but each connection to it stalls, as with a wrong MTU");
     }
     Outage outage = outages.get(server);
     return outage == null ? null : outage.why;
@@ -250,15 +252,17 @@ public final class Reachability {
   }
 
   private String advice(NodeId peer, Outage outage) {
-    if (LegacyPhrases.blamesCertificate(outage.why)) {
-      return "The network works. Check the certificates and the trusted authorities of " + self
-          + " and " + peer + ", and the address of " + peer + ".";
-    }
-    return LegacyPhrases.refusesHandshake(outage.why)
-        ? "The network works, but the handshake is refused. Wait if " + peer + " is starting."
-            + " Otherwise repair the named cause, and check the address of " + peer + "."
-        : "Check the network and the firewall between " + self + " and " + peer
+    return switch (outage.why.cause()) {
+      case CERTIFICATE ->
+        "The network works. Check the certificates and the trusted authorities of " + self + " and "
+            + peer + ", and the address of " + peer + ".";
+      case WRONG_SERVER, REFUSED ->
+        "The network works, but the handshake is refused. Wait if " + peer + " is starting."
+            + " Otherwise repair the named cause, and check the address of " + peer + ".";
+      default ->
+        "Check the network and the firewall between " + self + " and " + peer
             + ", and the address of " + peer + ".";
+    };
   }
 
   /** Returns a server that has reached a peer for at least this time, or null. */

@@ -3,6 +3,7 @@ package io.quorate.transport.netty.handshake;
 
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
+import io.quorate.spi.Unreachable.Cause;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.connection.Connection;
 import io.quorate.transport.netty.connection.DialFailure;
@@ -89,8 +90,9 @@ final class AddressSearch {
           reasons.size() == 1
               ? reasons.iterator().next()
               : new DialFailure(
-                  DialFailure.Cause.OTHER,
+                  Cause.OTHER,
                   reasons.isEmpty() ? "closed" : String.join("; ", reasonsWithHosts),
+                  reasons.stream().map(DialFailure::cause).sorted().findFirst().orElse(Cause.OTHER),
                   reasons.stream().anyMatch(DialFailure::isRejection)));
     }
   }
@@ -150,7 +152,8 @@ final class AddressSearch {
     public void failed(DialFailure why) {
       running.remove(this);
       reasons.add(why);
-      reasonsWithHosts.add(why.describe(new NodeAddress(host.getHostAddress(), port)));
+      reasonsWithHosts.add(
+          why.describe(new NodeAddress(host.getHostAddress(), port)).text());
       next();
     }
 

@@ -2,8 +2,8 @@
 package io.quorate.transport.netty.handshake;
 
 import io.netty.channel.ConnectTimeoutException;
+import io.quorate.spi.Unreachable.Cause;
 import io.quorate.transport.netty.connection.DialFailure;
-import io.quorate.transport.netty.connection.DialFailure.Cause;
 import io.quorate.transport.netty.connection.FrameHandler;
 import java.io.IOException;
 import java.net.ConnectException;

@@ -9,7 +9,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoop;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.Future;
-import io.quorate.text.LegacyPhrases;
+import io.quorate.spi.Unreachable.Cause;
 import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.connection.Connection;
@@ -327,7 +327,7 @@ public final class Dialer {
       Attempt heir = maySpeakPlain() ? null : former.heirOfSlow(slow);
       if (heir != null) {
         call.attempt = heir;
-        former.failed(DialFailure.of(LegacyPhrases.NO_HANDSHAKE));
+        former.failed(new DialFailure(Cause.PAUSED, HandshakeHandler.NO_HANDSHAKE));
       }
       return heir != null;
     }

@@ -1,22 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.handshake;
 
+import io.quorate.client.Preview10Texts;
 import io.quorate.model.ClusterNumber;
 import io.quorate.model.ClusterView.Verdict;
 import io.quorate.model.NodeId;
-import io.quorate.text.LegacyPhrases;
 import io.quorate.transport.netty.RefusalReason;
 import io.quorate.transport.netty.cluster.ClusterProof;
 import io.quorate.transport.netty.cluster.ClusterSecretRequests;
 import io.quorate.transport.netty.cluster.GroupView;
 import io.quorate.transport.netty.codec.Versions;
-import io.quorate.transport.netty.connection.RefusalFrames;
 import io.quorate.transport.netty.connection.RefusedException;
 import io.quorate.transport.netty.proto.Challenge;
 import io.quorate.transport.netty.proto.Hello;
 import io.quorate.transport.netty.proto.Introduction;
 import io.quorate.transport.netty.proto.Lane;
-import io.quorate.transport.netty.proto.Refusal;
 import io.quorate.transport.netty.proto.Welcome;
 import java.net.SocketAddress;
 import org.jspecify.annotations.Nullable;
@@ -191,7 +189,7 @@ final class Handshake {
 
   private static RefusedException otherCluster(String node, String detail) {
     return new RefusedException(
-        RefusalReason.WRONG_CLUSTER, "node " + node + LegacyPhrases.OTHER_CLUSTER, detail);
+        RefusalReason.WRONG_CLUSTER, "node " + node + Preview10Texts.OTHER_CLUSTER, detail);
   }
 
   static RefusedException unexpectedNode(String expected, String found) {
@@ -206,15 +204,6 @@ final class Handshake {
         RefusalReason.VERSION_MISMATCH,
         "node " + node + " supports versions " + versions + " of the protocol, and the caller "
             + ofCaller + (ofCaller.max() < Versions.OWN.min() ? THROUGH_LAST_RELEASE : ""));
-  }
-
-  /** Adds the advice to the refusal by a server that is too old to know it. */
-  static Refusal withAdvice(Refusal refusal) {
-    String explanation = refusal.getExplanation();
-    return RefusalFrames.reasonOf(refusal) == RefusalReason.VERSION_MISMATCH
-            && explanation.contains(" supports versions 1 to ")
-        ? RefusalFrames.of(RefusalReason.VERSION_MISMATCH, explanation + THROUGH_LAST_RELEASE)
-        : refusal;
   }
 
   private static Versions versions(Hello hello) {

@@ -6,7 +6,6 @@ import io.quorate.model.ClusterView.Verdict;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.spi.ClientRole;
-import io.quorate.text.LegacyPhrases;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.RefusalReason;
 import io.quorate.transport.netty.cluster.ClusterProof;
@@ -107,13 +106,13 @@ public final class HandshakeAcceptor extends HandshakeHandler {
       } else if (candidate != null && frame.type() == FrameType.REFUSAL) {
         Refusal refusal = RefusalFrames.printable(frame.header(Refusal.parser()));
         local.events().refusedCaller(remote, refusal);
-        connection().close(LegacyPhrases.HANDSHAKE_REFUSED + refusal.getExplanation());
+        connection().closeRefused(refusal);
       } else {
         throw new ProtocolException("unexpected " + frame.type() + " in a handshake");
       }
     } catch (RefusedException e) {
       local.events().refusedCaller(remote, e.toReport());
-      refuse(e);
+      connection().refuse(e.toSend());
     }
   }
 

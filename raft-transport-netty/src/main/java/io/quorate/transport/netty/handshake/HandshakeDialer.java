@@ -3,7 +3,6 @@ package io.quorate.transport.netty.handshake;
 
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
-import io.quorate.text.LegacyPhrases;
 import io.quorate.transport.netty.codec.Frame;
 import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.codec.ProtocolException;
@@ -85,17 +84,16 @@ final class HandshakeDialer extends HandshakeHandler {
           finish(keepAliveAfter(welcome), () -> outcome.welcomed(connection()));
         }
         case REFUSAL -> {
-          Refusal refusal =
-              Handshake.withAdvice(RefusalFrames.printable(frame.header(Refusal.parser())));
+          Refusal refusal = RefusalFrames.printable(frame.header(Refusal.parser()));
           caller.onRefusal(refusal, connection());
           outcome.refused(refusal);
-          connection().close(LegacyPhrases.HANDSHAKE_REFUSED + refusal.getExplanation());
+          connection().closeRefused(refusal);
         }
         default -> throw new ProtocolException("unexpected " + frame.type() + " in a handshake");
       }
     } catch (RefusedException e) {
       outcome.refused(e.toReport());
-      refuse(e);
+      connection().refuse(e.toSend());
     }
   }
 

@@ -4,17 +4,17 @@ package io.quorate.transport.netty.handshake;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.util.concurrent.Future;
-import io.quorate.text.LegacyPhrases;
-import io.quorate.transport.netty.codec.FrameType;
+import io.quorate.spi.Unreachable.Cause;
 import io.quorate.transport.netty.connection.Connection;
 import io.quorate.transport.netty.connection.FrameHandler;
-import io.quorate.transport.netty.connection.RefusedException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Either end of a handshake. It closes the connection if the handshake takes too long. */
 abstract class HandshakeHandler extends FrameHandler {
+  static final String NO_HANDSHAKE = "no handshake in time";
+
   private static final int TICKS = 4;
 
   /** End of a handshake whose limit is extended. */
@@ -39,22 +39,13 @@ abstract class HandshakeHandler extends FrameHandler {
 
   private void tick() {
     if (++ticks == MAX_TICKS || isOverdue(ticks - TICKS)) {
-      connection().close(LegacyPhrases.NO_HANDSHAKE);
+      connection().close(Cause.PAUSED, NO_HANDSHAKE);
     }
   }
 
   /** Is called at each tick, with the number of ticks since the limit, which begins below 0. */
   boolean isOverdue(int ticksLate) {
     return ticksLate >= 0;
-  }
-
-  /** Sends a refusal to the other end, and closes the connection. */
-  final void refuse(RefusedException refused) {
-    connection()
-        .writeAndClose(
-            FrameType.REFUSAL,
-            refused.toSend(),
-            LegacyPhrases.HANDSHAKE_REFUSED + refused.getMessage());
   }
 
   /**

@@ -4,6 +4,8 @@ package io.quorate.transport.netty.link;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.EventLoop;
 import io.quorate.model.NodeId;
+import io.quorate.spi.Unreachable;
+import io.quorate.spi.Unreachable.Cause;
 import io.quorate.text.Printable;
 import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.NodeAddress;
@@ -230,7 +232,9 @@ public final class ClientLink {
     leaveIfAnswered();
     if (dialing == null) {
       // The link pauses, and another server may take the requests meanwhile.
-      requests.remove(request -> true).forEach(request -> request.fail(backoff.reason()));
+      requests
+          .remove(request -> true)
+          .forEach(request -> request.fail(Delivery.NOT_SENT, backoff.reason()));
     }
     if (open == null || isFlushing || isLeaving) {
       return; // A write calls this method again if it changes the writability.
@@ -324,7 +328,8 @@ public final class ClientLink {
   /** Ends the parked requests, which would tie the client to this connection for a long time. */
   public void recallParked() {
     for (InflightRequest request : requests.remove(InflightRequest::isParked)) {
-      request.onRecalled(new RequestFailedException(Delivery.SENT, address + " has not answered"));
+      request.onRecalled(
+          new RequestFailedException(Delivery.SENT, Unreachable.of(address + " has not answered")));
     }
   }
 
@@ -413,14 +418,16 @@ public final class ClientLink {
       }
       dialing = null;
       // A proxy without its server hangs up too, so an application keeps trying.
-      boolean hasHungUp = why.cause() == DialFailure.Cause.HANG_UP;
+      boolean hasHungUp = why.end() == Cause.HANG_UP;
       hangUps = hasHungUp ? hangUps + 1 : 0;
       boolean isFinal =
           finalRefusals >= Math.max(1, hosts.size()) || (isOperator && hangUps >= MAX_HANG_UPS);
-      String message = why.describe(address)
-          + hosts.describe(address)
-          + (hasHungUp && !why.isRejection() ? explainHangUp() : "");
-      if (!isOperator && !isFinal && why.cause() != DialFailure.Cause.TIMEOUT) {
+      Unreachable message = new Unreachable(
+          why.cause(),
+          why.describe(address)
+              + hosts.describe(address)
+              + (hasHungUp && !why.isRejection() ? explainHangUp() : ""));
+      if (!isOperator && !isFinal && why.end() != Cause.TIMEOUT) {
         backoff.onFailure(message, wasRefused, beganAt, System.nanoTime());
       }
       requests

@@ -2,6 +2,7 @@
 package io.quorate.transport.netty.link;
 
 import io.quorate.model.Bytes;
+import io.quorate.spi.Unreachable;
 import io.quorate.transport.netty.codec.Batch;
 import io.quorate.transport.netty.link.RequestFailedException.Delivery;
 import io.quorate.wire.Envelope;
@@ -82,10 +83,10 @@ public abstract class InflightRequest implements Batch.Item {
   }
 
   final void fail(String message) {
-    onFailure(new RequestFailedException(sent ? Delivery.SENT : Delivery.NOT_SENT, message));
+    fail(sent ? Delivery.SENT : Delivery.NOT_SENT, Unreachable.of(message));
   }
 
-  final void fail(Delivery delivery, String message) {
-    onFailure(new RequestFailedException(delivery, message));
+  final void fail(Delivery delivery, Unreachable why) {
+    onFailure(new RequestFailedException(delivery, why));
   }
 }

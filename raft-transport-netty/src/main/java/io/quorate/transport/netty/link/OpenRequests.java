@@ -3,7 +3,9 @@ package io.quorate.transport.netty.link;
 
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
+import io.quorate.client.Preview10Texts;
 import io.quorate.model.Bytes;
+import io.quorate.spi.Unreachable;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.codec.Batch;
 import io.quorate.transport.netty.codec.Frame;
@@ -92,8 +94,8 @@ final class OpenRequests {
     if (!open.accepts(header, request)) {
       request.fail(
           Delivery.TOO_LARGE,
-          "a request of " + request.size() + " B does not fit into a frame of " + Frame.MAX_BYTES
-              + " B");
+          Unreachable.of("a request of " + request.size() + " B does not fit into a frame of "
+              + Frame.MAX_BYTES + " B"));
       return false;
     }
     noteSent(request);
@@ -147,8 +149,8 @@ final class OpenRequests {
       // The request had timed out before the response arrived.
       return;
     }
-    if (header.getFailure().startsWith(Frame.RESPONSE_TOO_LARGE)) {
-      request.fail(Delivery.ANSWER_TOO_LARGE, header.getFailure());
+    if (header.getTooLarge() || Preview10Texts.isTooLarge(header.getFailure())) {
+      request.fail(Delivery.ANSWER_TOO_LARGE, Unreachable.of(header.getFailure()));
     } else if (header.hasFailure()) {
       request.fail(header.getFailure());
     } else {

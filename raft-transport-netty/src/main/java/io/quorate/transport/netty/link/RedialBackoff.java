@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.link;
 
+import io.quorate.spi.Unreachable;
 import io.quorate.transport.netty.threads.LoopTimer.Backoff;
 import java.util.concurrent.TimeUnit;
 
@@ -14,9 +15,9 @@ final class RedialBackoff {
 
   private int failures;
   private long pauseUntil;
-  private String reason = "";
+  private Unreachable reason = Unreachable.of("");
 
-  void onFailure(String why, boolean wasRefused, long beganAt, long now) {
+  void onFailure(Unreachable why, boolean wasRefused, long beganAt, long now) {
     // The first retry has no pause, because a load balancer may lead it to another server.
     if ((wasRefused || now - beganAt >= SLOW_NANOS) && ++failures > 1) {
       pauseUntil = now + TimeUnit.MILLISECONDS.toNanos(Backoff.LONG.millisAfter(failures - 1));
@@ -32,7 +33,7 @@ final class RedialBackoff {
     return failures <= 1 || now - pauseUntil >= 0;
   }
 
-  String reason() {
+  Unreachable reason() {
     return reason;
   }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.link;
 
+import io.quorate.spi.Unreachable;
+import io.quorate.spi.Unreachable.Cause;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -27,9 +29,19 @@ public final class RequestFailedException extends IOException {
 
   public final Delivery delivery;
 
-  public RequestFailedException(Delivery delivery, String message) {
-    super(message);
+  private final Cause unreachable;
+
+  public RequestFailedException(Delivery delivery, Unreachable why) {
+    super(why.text());
     this.delivery = delivery;
+    this.unreachable = why.cause();
+  }
+
+  /** Returns why a request that has failed in this way has no response. */
+  public static Unreachable reasonOf(@Nullable Throwable failure) {
+    return new Unreachable(
+        failure instanceof RequestFailedException e ? e.unreachable : Cause.OTHER,
+        String.valueOf(failure == null ? null : failure.getMessage()));
   }
 
   /** Returns whether a server may have received a request that has failed in this way. */

@@ -2,7 +2,6 @@
 package io.quorate.transport.netty.overview;
 
 import io.quorate.model.GroupId;
-import io.quorate.text.LegacyPhrases;
 import io.quorate.transport.netty.NodeAddress;
 import java.util.Collection;
 import java.util.HashMap;
@@ -65,10 +64,10 @@ public final class ListedIdentities {
         doubt = null;
         break;
       } else if (known != null && !identity.isEmpty()) {
-        doubt = LegacyPhrases.OTHER_CLUSTER + " of the same name: its identity is " + identity
+        doubt = " belongs to another cluster of the same name: its identity is " + identity
             + ", not " + known.identity;
       } else if (doubt == null && !identity.isEmpty() && forming.contains(each.getKey())) {
-        doubt = LegacyPhrases.EARLY_IDENTITY + identity + ", but no given server has one yet";
+        doubt = " names the identity " + identity + ", but no given server has one yet";
       }
     }
     if (doubt != null) {

@@ -6,6 +6,7 @@ import io.quorate.client.PendingChange;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
+import io.quorate.spi.Unreachable;
 import io.quorate.transport.netty.NodeAddress;
 import java.util.Comparator;
 import java.util.List;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public record Overview(
     SortedMap<GroupId, List<ServerReport>> groups,
     SortedMap<NodeId, NodeAddress> addresses,
-    SortedMap<NodeId, String> silent,
+    SortedMap<NodeId, Unreachable> silent,
     SortedMap<GroupId, NodeId> stored,
     List<Unanswered> unanswered,
     SortedMap<GroupId, PendingChange> changes,
@@ -41,13 +42,13 @@ public record Overview(
    *
    * @param member member that a configuration has at this address, or null if none has
    */
-  public record Unanswered(NodeAddress address, @Nullable NodeId member, String reason) {}
+  public record Unanswered(NodeAddress address, @Nullable NodeId member, Unreachable reason) {}
 
   /** Returns a copy with further answers. */
   Overview with(
       SortedMap<GroupId, List<ServerReport>> groups,
       SortedMap<NodeId, NodeAddress> addresses,
-      SortedMap<NodeId, String> silent,
+      SortedMap<NodeId, Unreachable> silent,
       SortedMap<GroupId, NodeId> stored,
       SortedMap<GroupId, PendingChange> changes,
       SortedMap<NodeId, String> releases) {

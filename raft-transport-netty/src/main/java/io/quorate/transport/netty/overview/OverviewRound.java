@@ -14,6 +14,7 @@ import io.quorate.client.StatusFormat;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
+import io.quorate.spi.Unreachable;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.settings.AddressChecks;
 import io.quorate.transport.netty.threads.NetworkThread;
@@ -45,7 +46,7 @@ public final class OverviewRound {
         NodeAddress server,
         GroupId group,
         ClientRequest.Action action,
-        BiConsumer<@Nullable ClientResponse, String> handler);
+        BiConsumer<@Nullable ClientResponse, Unreachable> handler);
 
     /** Prepares the thread for the code that waits for the result of a round. */
     default void beforeResult() {
@@ -66,7 +67,7 @@ public final class OverviewRound {
     NodeId server;
 
     @Nullable
-    String failure;
+    Unreachable failure;
 
     boolean isGiven;
     int open;
@@ -160,7 +161,7 @@ public final class OverviewRound {
         }
         onPage(visit, from, page);
       } else {
-        visit.failure = response.content().toUtf8();
+        visit.failure = Unreachable.of(response.content().toUtf8());
       }
     });
   }
@@ -217,7 +218,8 @@ public final class OverviewRound {
           reader.accept(response);
         }
       } catch (RuntimeException e) {
-        visit.failure = "the answer of " + visit.address + " is unreadable: " + e.getMessage();
+        visit.failure =
+            Unreachable.of("the answer of " + visit.address + " is unreadable: " + e.getMessage());
       }
       goOn();
     });
@@ -251,14 +253,14 @@ public final class OverviewRound {
 
   private Overview overview() {
     SortedMap<NodeId, NodeAddress> addresses = new TreeMap<>();
-    SortedMap<NodeId, String> silent = new TreeMap<>();
+    SortedMap<NodeId, Unreachable> silent = new TreeMap<>();
     for (Visit visit : visits.values()) {
       NodeId expected = visit.expected;
       if (expected != null && !answering.containsKey(expected)) {
         if (visit.failure != null) {
           silent.put(expected, visit.failure);
         } else if (visit.server != null) {
-          silent.put(expected, visit.server + " answers at " + visit.address);
+          silent.put(expected, Unreachable.of(visit.server + " answers at " + visit.address));
         }
       }
     }
@@ -270,7 +272,7 @@ public final class OverviewRound {
     });
     members.keySet().stream()
         .filter(member -> !answering.containsKey(member))
-        .forEach(member -> silent.putIfAbsent(member, "its address is unknown"));
+        .forEach(member -> silent.putIfAbsent(member, Unreachable.of("its address is unknown")));
     SortedMap<GroupId, List<ServerReport>> groups = new TreeMap<>();
     reports.forEach((group, all) -> groups.put(group, List.copyOf(all.values())));
     stored.keySet().removeIf(reports::containsKey);

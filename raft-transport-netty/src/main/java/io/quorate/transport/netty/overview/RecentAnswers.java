@@ -5,6 +5,7 @@ import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientResponse;
 import io.quorate.concurrent.Waits;
 import io.quorate.model.GroupId;
+import io.quorate.spi.Unreachable;
 import io.quorate.transport.netty.NodeAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,10 +37,10 @@ final class RecentAnswers implements OverviewRound.Servers {
 
   private record Question(NodeAddress server, GroupId group, ClientRequest.Action action) {}
 
-  private record Answer(@Nullable ClientResponse response, String why, long time) {}
+  private record Answer(@Nullable ClientResponse response, Unreachable why, long time) {}
 
   private record Waiter(
-      Exchange exchange, long until, BiConsumer<@Nullable ClientResponse, String> handler) {}
+      Exchange exchange, long until, BiConsumer<@Nullable ClientResponse, Unreachable> handler) {}
 
   private static final class Exchange {
     @Nullable
@@ -77,7 +78,7 @@ final class RecentAnswers implements OverviewRound.Servers {
       NodeAddress server,
       GroupId group,
       ClientRequest.Action action,
-      BiConsumer<@Nullable ClientResponse, String> handler) {
+      BiConsumer<@Nullable ClientResponse, Unreachable> handler) {
     Exchange exchange =
         exchanges.computeIfAbsent(new Question(server, group, action), _ -> new Exchange());
     if (!exchange.isOpen) {
@@ -130,7 +131,7 @@ final class RecentAnswers implements OverviewRound.Servers {
       Answer answer = waiter.exchange.answer;
       boolean isOverdue = waiter.exchange.isOpen && now - waiter.exchange.askedAt >= SILENT_MILLIS;
       if (answer == null || (isOverdue && answer.response != null)) {
-        waiter.handler.accept(null, "no answer in time");
+        waiter.handler.accept(null, Unreachable.of("no answer in time"));
       } else {
         waiter.handler.accept(answer.response, answer.why);
       }

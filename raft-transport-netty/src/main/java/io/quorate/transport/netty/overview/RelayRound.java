@@ -6,6 +6,7 @@ import io.quorate.ServerReport;
 import io.quorate.client.PendingChange;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
+import io.quorate.spi.Unreachable;
 import io.quorate.transport.netty.NodeAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -39,7 +40,7 @@ public final class RelayRound {
   private final @Nullable GroupId only;
   private final SortedMap<GroupId, List<ServerReport>> groups = new TreeMap<>();
   private final SortedMap<NodeId, NodeAddress> addresses;
-  private final SortedMap<NodeId, String> silent;
+  private final SortedMap<NodeId, Unreachable> silent;
   private final SortedMap<GroupId, NodeId> stored;
   private final SortedMap<GroupId, PendingChange> changes;
   private final SortedMap<NodeId, String> releases;
@@ -107,7 +108,8 @@ public final class RelayRound {
       fetched.stored().keySet().forEach(group -> stored.putIfAbsent(group, member));
       fetched.silent().keySet().stream()
           .filter(other -> !addresses.containsKey(other))
-          .forEach(other -> silent.putIfAbsent(other, "no server in reach knows it"));
+          .forEach(
+              other -> silent.putIfAbsent(other, Unreachable.of("no server in reach knows it")));
       return CompletableFuture.completedFuture(null);
     });
   }

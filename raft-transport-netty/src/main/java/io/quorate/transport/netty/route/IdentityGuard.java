@@ -9,7 +9,8 @@ import io.quorate.client.ExpectedMachine;
 import io.quorate.client.GroupIdentity;
 import io.quorate.client.IdentityFields;
 import io.quorate.model.GroupId;
-import io.quorate.text.LegacyPhrases;
+import io.quorate.spi.Unreachable;
+import io.quorate.spi.Unreachable.Cause;
 import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.threads.LoopTimer;
@@ -103,17 +104,21 @@ public final class IdentityGuard {
   }
 
   /** Returns why the client does not use the server that has sent this response. */
-  public String describe(NodeAddress address, ClientResponse response) {
+  public Unreachable describe(NodeAddress address, ClientResponse response) {
     GroupIdentity named = IdentityFields.namedIn(response);
+    String text;
     if (named == null || !named.isKnown()) {
-      return address + LegacyPhrases.NO_IDENTITY
-          + ": it does not know the cluster yet, or does not run the group";
+      text = address
+          + " names no identity: it does not know the cluster yet, or does not run the group";
     } else if (!expected.identity().isKnown()) {
-      return address + LegacyPhrases.EARLY_IDENTITY + named + ", but no given server has one yet";
+      text = address + " names the identity " + named + ", but no given server has one yet";
     } else if (named.equals(expected.identity())) {
-      return address + " has refused a request from before this client knew its identity";
+      return Unreachable.of(
+          address + " has refused a request from before this client knew its identity");
+    } else {
+      text = describeStranger(address, named);
     }
-    return describeStranger(address, named);
+    return new Unreachable(Cause.WRONG_SERVER, text);
   }
 
   /**
@@ -129,8 +134,7 @@ public final class IdentityGuard {
 
   private String describeStranger(NodeAddress address, GroupIdentity named) {
     return address
-        + LegacyPhrases.OTHER_CLUSTER
-        + " of the same name, or its group was restored or created again: its identity is "
+        + " belongs to another cluster of the same name, or its group was restored or created again: its identity is "
         + named + ", not " + expected.identity() + advice();
   }
 

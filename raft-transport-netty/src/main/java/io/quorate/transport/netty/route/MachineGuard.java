@@ -5,8 +5,9 @@ import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.ExpectedMachine;
+import io.quorate.client.ReasonField;
 import io.quorate.model.GroupId;
-import io.quorate.text.LegacyPhrases;
+import io.quorate.text.FailureReason;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +24,8 @@ public final class MachineGuard {
   MachineGuard(@Nullable ExpectedMachine<?> expected, GroupId group) {
     this.expected = expected;
     String advice = expected == null ? "" : expected.advice();
-    this.mismatch = ClientResponse.of(Outcome.REFUSED, "group " + group.value() + " " + advice);
+    this.mismatch = ReasonField.refusal(
+        Outcome.REFUSED, FailureReason.UNKNOWN_QUERY, "group " + group.value() + " " + advice);
   }
 
   /** Returns the query that must succeed before the next session is used, or null. */
@@ -42,14 +44,11 @@ public final class MachineGuard {
       return response;
     }
     isConfirmed |= response.outcome() == Outcome.DONE;
-    return response.outcome() == Outcome.REFUSED
-            && response.content().toUtf8().contains(LegacyPhrases.UNKNOWN_NAME)
-        ? mismatch
-        : response;
+    return ReasonField.in(response) == FailureReason.UNKNOWN_QUERY ? mismatch : response;
   }
 
   /** Returns whether a result of {@link #onResponse} comes from another state machine. */
   public boolean isMismatch(ClientResponse response) {
-    return response.content().equals(mismatch.content());
+    return expected != null && ReasonField.in(response) == FailureReason.UNKNOWN_QUERY;
   }
 }

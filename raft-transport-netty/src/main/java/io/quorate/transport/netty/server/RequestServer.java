@@ -2,6 +2,7 @@
 package io.quorate.transport.netty.server;
 
 import io.netty.channel.ChannelHandlerContext;
+import io.quorate.client.Preview10Texts;
 import io.quorate.model.Bytes;
 import io.quorate.spi.ClientRole;
 import io.quorate.spi.Transport;
@@ -186,8 +187,10 @@ final class RequestServer extends FrameHandler {
     }
     Bytes response = answered.response;
     if (!connection().accepts(header.build(), answered)) {
-      header.setFailure(Frame.RESPONSE_TOO_LARGE + response.size()
-          + " B does not fit into a frame of " + Frame.MAX_BYTES + " B");
+      header
+          .setTooLarge(true)
+          .setFailure(Preview10Texts.RESPONSE_TOO_LARGE + response.size()
+              + " B does not fit into a frame of " + Frame.MAX_BYTES + " B");
       response = Bytes.EMPTY;
     }
     batches.write();

@@ -6,10 +6,10 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.quorate.spi.Unreachable.Cause;
 import io.quorate.text.Printable;
 import io.quorate.transport.netty.RefusalReason;
 import io.quorate.transport.netty.connection.Connection;
-import io.quorate.transport.netty.connection.DialFailure;
 import io.quorate.transport.netty.connection.FrameHandler;
 import io.quorate.transport.netty.connection.RefusalFrames;
 import io.quorate.transport.netty.proto.Refusal;
@@ -80,7 +80,7 @@ final class TlsFailures extends ChannelDuplexHandler {
     return seen != null
         && seen.hasSentCertificate
         && connection.bytesRead() == 0
-        && (seen.hasError || connection.failure().cause() == DialFailure.Cause.HANG_UP);
+        && (seen.hasError || connection.failure().end() == Cause.HANG_UP);
   }
 
   private void fail(Throwable cause) {
@@ -88,11 +88,12 @@ final class TlsFailures extends ChannelDuplexHandler {
     // An end that only closes the connection gives no reason. Port checks do that, and servers
     // without TLS.
     if (contains(ClosedChannelException.class, cause)) {
-      connection.noteHangUp(why);
+      connection.noteClosing(Cause.HANG_UP, why);
       return;
     }
-    connection.noteClosing(why);
-    if (!reported && contains(SSLException.class, cause)) {
+    boolean isOfTls = contains(SSLException.class, cause);
+    connection.noteClosing(isOfTls ? Cause.CERTIFICATE : Cause.OTHER, why);
+    if (!reported && isOfTls) {
       reported = true;
       report.accept(RefusalFrames.of(RefusalReason.UNTRUSTED, why));
     }

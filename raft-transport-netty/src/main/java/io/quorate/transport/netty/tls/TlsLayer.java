@@ -10,6 +10,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.util.AttributeKey;
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
+import io.quorate.spi.Unreachable.Cause;
 import io.quorate.transport.netty.connection.Connection;
 import io.quorate.transport.netty.connection.DialFailure;
 import io.quorate.transport.netty.proto.Refusal;
@@ -121,8 +122,9 @@ public final class TlsLayer {
       return failure;
     }
     return new DialFailure(
-        failure.cause(),
+        failure.end(),
         "closed by the other end, because " + certificates.explainRejection(Instant.now()),
+        Cause.CERTIFICATE,
         true);
   }
 

@@ -2,7 +2,6 @@
 package io.quorate.transport.netty.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.client.ClientRequest;
 import io.quorate.message.AppendEntries;
@@ -126,24 +125,6 @@ class OtherVersionsTest {
         assertThat(refusal.getExplanation())
             .contains("to preview 10 first", "start the newest release");
         assertThat(recorder.nextEvent()).endsWith(refusal.getExplanation());
-      }
-    }
-  }
-
-  @Test
-  @DisplayName("a client adds the way to the refusal by a server of preview 9")
-  void oldServer() throws Exception {
-    try (ServerSocket server = RawEnd.listen()) {
-      FutureRequest request = send(server, Fields.NONE).get(0);
-      try (RawEnd end = RawEnd.accept(server)) {
-        assertThat(end.read().type()).isEqualTo(FrameType.HELLO);
-        end.send(
-            FrameType.REFUSAL,
-            RefusalFrames.of(
-                RefusalReason.VERSION_MISMATCH,
-                "node b supports versions 1 to 4 of the protocol, and the caller 5 to 5"));
-        assertThatThrownBy(request.future::get)
-            .hasMessageContainingAll("to preview 10 first", "start the newest release");
       }
     }
   }

@@ -4,8 +4,11 @@ package io.quorate.transport.netty.events;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.NodeId;
+import io.quorate.spi.Unreachable;
+import io.quorate.spi.Unreachable.Cause;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.codec.ProtocolException;
+import io.quorate.transport.netty.connection.DialFailure;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -68,11 +71,11 @@ class ReachabilityTest {
   @Test
   @DisplayName("the advice blames the network only if the peer has not answered")
   void adviceFitsCause() {
-    a.disconnected(C, "Connection refused: /10.0.0.3:7100");
+    a.cannotConnect(C, ADDRESS, DialFailure.of("refused: the certificate"));
     assertThat(a.findings().get(0).advice()).contains("firewall");
-    a.disconnected(C, "refused: node c does not have group 1");
+    a.cannotConnect(C, ADDRESS, new DialFailure(Cause.REFUSED, "any words"));
     assertThat(a.findings().get(0).advice()).contains("is starting").doesNotContain("firewall");
-    a.disconnected(C, "no known authority has issued the certificate");
+    a.cannotConnect(C, ADDRESS, new DialFailure(Cause.CERTIFICATE, "any words"));
     assertThat(a.findings().get(0).advice()).contains("authorities").doesNotContain("firewall");
   }
 
@@ -92,7 +95,7 @@ class ReachabilityTest {
   void forgetsStrangers() {
     c.disconnected(NodeId.of("stranger"), "gone");
     assertThat(c.whyUnreachable(NodeId.of("stranger"))).isNull();
-    assertThat(c.whyUnreachable(A)).isEqualTo("cut");
+    assertThat(c.whyUnreachable(A)).isEqualTo(Unreachable.of("cut"));
     c.setPeer(A, false);
     assertThat(c.whyUnreachable(A)).isNull();
   }

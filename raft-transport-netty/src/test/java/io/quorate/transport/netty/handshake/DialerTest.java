@@ -9,6 +9,7 @@ import io.netty.channel.ChannelException;
 import io.netty.channel.ChannelFactory;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.quorate.spi.Unreachable.Cause;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.connection.Connection;
@@ -113,9 +114,9 @@ class DialerTest {
   void knowsTimeoutsOfTheSystem() {
     assertThat(ConnectFailures.describe(new ConnectException("Connection timed out"))
             .cause())
-        .isEqualTo(DialFailure.Cause.TIMEOUT);
+        .isEqualTo(Cause.TIMEOUT);
     assertThat(ConnectFailures.describe(new IOException("No route to host")).cause())
-        .isEqualTo(DialFailure.Cause.OTHER);
+        .isEqualTo(Cause.OTHER);
   }
 
   @Test

@@ -4,6 +4,7 @@ package io.quorate.transport.netty.link;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.spi.Unreachable;
 import java.util.HashSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -15,7 +16,8 @@ class RedialBackoffTest {
   /** Returns the pause after a handshake that fails after this time. */
   private int pauseAfter(long millis) {
     now += MILLISECONDS.toNanos(millis);
-    backoff.onFailure("why", /* wasRefused= */ false, now - MILLISECONDS.toNanos(millis), now);
+    backoff.onFailure(
+        Unreachable.of("why"), /* wasRefused= */ false, now - MILLISECONDS.toNanos(millis), now);
     int pause = 0;
     for (; !backoff.isOver(now); pause++) {
       now += MILLISECONDS.toNanos(1);

@@ -16,6 +16,7 @@ import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
+import io.quorate.spi.Unreachable;
 import io.quorate.transport.netty.NodeAddress;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -59,11 +60,11 @@ class OverviewRoundTest {
       NodeAddress server,
       GroupId group,
       ClientRequest.Action action,
-      BiConsumer<@Nullable ClientResponse, String> handler) {
+      BiConsumer<@Nullable ClientResponse, Unreachable> handler) {
     int count = requests.merge(server.host(), 1, Integer::sum);
     boolean isSilent = count > limits.getOrDefault(server.host(), Integer.MAX_VALUE);
-    answers.add(() ->
-        handler.accept(isSilent ? null : answer(server.host(), group.value(), action), "silent"));
+    answers.add(() -> handler.accept(
+        isSilent ? null : answer(server.host(), group.value(), action), Unreachable.of("silent")));
     mostOpen = Math.max(mostOpen, answers.size());
   }
 
@@ -78,7 +79,8 @@ class OverviewRoundTest {
   @Test
   void aCallbackDoesNotSeeTheInterruptOfAnEarlierOne() {
     CompletableFuture<Boolean> isInterrupted = OverviewRound.start(
-            (server, group, action, handler) -> answers.add(() -> handler.accept(null, "silent")),
+            (server, group, action, handler) ->
+                answers.add(() -> handler.accept(null, Unreachable.of("silent"))),
             List.of(NodeAddress.of("a:1")),
             null)
         .thenApply(overview -> Thread.interrupted());
@@ -143,8 +145,9 @@ class OverviewRoundTest {
 
     assertThat(run(null, "a:1", "b:1", "d:1").unanswered())
         .containsExactly(
-            new Overview.Unanswered(NodeAddress.of("b:1"), NodeId.of("b"), "silent"),
-            new Overview.Unanswered(NodeAddress.of("d:1"), null, "silent"));
+            new Overview.Unanswered(
+                NodeAddress.of("b:1"), NodeId.of("b"), Unreachable.of("silent")),
+            new Overview.Unanswered(NodeAddress.of("d:1"), null, Unreachable.of("silent")));
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientResponse;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
+import io.quorate.spi.Unreachable;
 import io.quorate.transport.netty.NodeAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class RecentAnswersTest {
-  private final List<BiConsumer<@Nullable ClientResponse, String>> sent = new ArrayList<>();
+  private final List<BiConsumer<@Nullable ClientResponse, Unreachable>> sent = new ArrayList<>();
   private final List<String> got = new ArrayList<>();
   private long now;
   private final RecentAnswers answers =
@@ -36,7 +37,9 @@ class RecentAnswersTest {
 
   private void answer(int question) {
     sent.get(question)
-        .accept(new ClientResponse(ClientResponse.Outcome.DONE, question, 0, Bytes.EMPTY), "");
+        .accept(
+            new ClientResponse(ClientResponse.Outcome.DONE, question, 0, Bytes.EMPTY),
+            Unreachable.of(""));
   }
 
   private List<String> after(long millis) {
@@ -75,7 +78,7 @@ class RecentAnswersTest {
   @Test
   void noRoundWaitsForAServerThatHasFailed() {
     round();
-    sent.get(0).accept(null, "refused");
+    sent.get(0).accept(null, Unreachable.of("refused"));
     round();
     assertThat(after(0)).containsExactly("a:1 refused");
   }
