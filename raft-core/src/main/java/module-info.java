@@ -104,6 +104,7 @@ module io.quorate {
   exports io.quorate.model.internal to
       quorate.cli,
       io.quorate.rehearsal,
+      io.quorate.spring,
       io.quorate.testing,
       io.quorate.transport.netty;
   exports io.quorate.spi.disk to

@@ -2,8 +2,8 @@
 package io.quorate.directory;
 
 import io.quorate.model.NodeId;
-import io.quorate.model.Parse;
 import io.quorate.model.UnknownFormatException;
+import io.quorate.model.internal.Parse;
 import io.quorate.spi.StorageDirectory;
 import io.quorate.text.FileErrors;
 import java.io.IOException;

@@ -2,7 +2,6 @@
 package io.quorate.examples;
 
 import io.quorate.model.NodeId;
-import io.quorate.model.Parse;
 import io.quorate.transport.netty.NodeAddress;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -10,6 +9,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Stack;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import picocli.CommandLine;
 import picocli.CommandLine.IParameterConsumer;
 import picocli.CommandLine.ITypeConverter;
@@ -18,14 +19,19 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.TypeConversionException;
 
-/** Connects picocli with the library's parsers, so that a mistake ends with the exit code 2. */
+/**
+ * Connects picocli with the parsers of ids, times and addresses, so that a mistake ends with the
+ * exit code 2.
+ */
 public final class Typed {
+  private static final Pattern TIME = Pattern.compile("(\\d{1,9})(ms|s|m|h|)");
+
   private Typed() {}
 
   /** Returns the command line of a program, which knows ids and durations. */
   public static CommandLine commandLine(Object program) {
     return new CommandLine(program)
-        .registerConverter(NodeId.class, text -> convert(text, Parse::nodeId))
+        .registerConverter(NodeId.class, text -> convert(text, NodeId::of))
         .registerConverter(Duration.class, text -> convert(text, Typed::positive));
   }
 
@@ -37,9 +43,24 @@ public final class Typed {
     }
   }
 
+  /** Parses 500ms, 30s, 10m, 1h, a number of seconds, or the form PT30S. */
+  private static Duration duration(String text) {
+    Matcher time = TIME.matcher(text);
+    if (!time.matches()) {
+      return Duration.parse(text);
+    }
+    ChronoUnit unit = switch (time.group(2)) {
+      case "ms" -> ChronoUnit.MILLIS;
+      case "m" -> ChronoUnit.MINUTES;
+      case "h" -> ChronoUnit.HOURS;
+      default -> ChronoUnit.SECONDS;
+    };
+    return Duration.of(Long.parseLong(time.group(1)), unit);
+  }
+
   private static Duration positive(String text) {
-    Duration duration = Parse.duration(text, ChronoUnit.SECONDS);
-    if (duration.toMillis() == 0) {
+    Duration duration = duration(text);
+    if (duration.toMillis() <= 0) {
       throw new IllegalArgumentException("the time must be at least 1ms");
     }
     return duration;

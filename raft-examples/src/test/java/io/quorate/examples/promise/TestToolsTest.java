@@ -4,7 +4,6 @@ package io.quorate.examples.promise;
 import io.quorate.testing.HistoryMain;
 import io.quorate.testing.ModelCheckMain;
 import io.quorate.testing.ScenarioMain;
-import io.quorate.testing.SimulationMain;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.reflect.Method;
@@ -21,17 +20,19 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Tag("slow")
 class TestToolsTest {
   private static final Pattern FLAG = Pattern.compile("--[a-z][a-z-]*");
+  private static final String SIMULATION = "io.quorate.testing.SimulationMain";
   private static final String WRONG = "--no-such-flag";
 
   @Test
   @DisplayName("the test tools keep their exit codes, JSON keys and the flags of their usage")
-  void keepsTheOutput() throws IOException {
-    Set<String> facts = run(SimulationMain.class, "--seeds", "1..1", "--nodes", "1", "--json")
-        .facts("SimulationMain");
+  void keepsTheOutput() throws IOException, ClassNotFoundException {
+    Class<?> simulation = Class.forName(SIMULATION);
+    Set<String> facts =
+        run(simulation, "--seeds", "1..1", "--nodes", "1", "--json").facts("SimulationMain");
     // The keys of these counts depend on the plan that the seed draws.
     facts.removeIf(fact -> fact.matches(".*\\$\\.(faults|operations|outcomes)\\..*"));
-    for (Class<?> tool : List.of(
-        SimulationMain.class, ScenarioMain.class, HistoryMain.class, ModelCheckMain.class)) {
+    for (Class<?> tool :
+        List.of(simulation, ScenarioMain.class, HistoryMain.class, ModelCheckMain.class)) {
       String name = tool.getSimpleName();
       Output usage = run(tool, WRONG);
       facts.add(usage.exit(name + " " + WRONG));
@@ -45,7 +46,7 @@ class TestToolsTest {
 
   /** Runs a program without its method {@code main}, which would end this process. */
   private static Output run(Class<?> tool, String... words) {
-    boolean takesArray = tool == SimulationMain.class;
+    boolean takesArray = tool.getName().equals(SIMULATION);
     Object arguments = takesArray ? words : List.of(words);
     return Output.of(() -> {
       try {

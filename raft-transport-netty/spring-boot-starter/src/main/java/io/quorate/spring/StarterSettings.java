@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.spring;
 
-import io.quorate.model.Parse;
+import io.quorate.model.internal.Parse;
 import io.quorate.structures.Structures;
 import io.quorate.transport.netty.RaftProperties;
 import java.nio.file.Path;

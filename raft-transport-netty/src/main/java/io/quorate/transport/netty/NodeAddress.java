@@ -4,7 +4,7 @@ package io.quorate.transport.netty;
 import static java.util.Objects.requireNonNull;
 
 import io.quorate.model.NodeId;
-import io.quorate.model.Parse;
+import io.quorate.model.internal.Parse;
 import io.quorate.text.Printable;
 import io.quorate.text.UserInput;
 import io.quorate.transport.netty.libraries.ClassLoaderLeakGuard;

@@ -5,7 +5,7 @@ import io.quorate.RaftConfig;
 import io.quorate.RaftServer;
 import io.quorate.SnapshotPolicy;
 import io.quorate.model.NodeId;
-import io.quorate.model.Parse;
+import io.quorate.model.internal.Parse;
 import io.quorate.text.UserInput;
 import io.quorate.transport.netty.properties.PathParser;
 import io.quorate.transport.netty.properties.Setting;

@@ -2,7 +2,7 @@
 package io.quorate.cli.console;
 
 import io.quorate.model.NodeId;
-import io.quorate.model.Parse;
+import io.quorate.model.internal.Parse;
 import io.quorate.text.UserInput;
 import io.quorate.text.UserPathParser;
 import io.quorate.transport.netty.NodeAddress;

@@ -7,7 +7,7 @@ import io.quorate.cli.console.Output;
 import io.quorate.cli.console.UsageException;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.memory.MemorySnapshotStore;
-import io.quorate.model.Parse;
+import io.quorate.model.internal.Parse;
 import io.quorate.structures.Structures;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.RaftProperties;

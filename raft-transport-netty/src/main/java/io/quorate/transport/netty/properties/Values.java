@@ -2,7 +2,7 @@
 package io.quorate.transport.netty.properties;
 
 import io.quorate.model.NodeId;
-import io.quorate.model.Parse;
+import io.quorate.model.internal.Parse;
 import io.quorate.text.UserInput;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;

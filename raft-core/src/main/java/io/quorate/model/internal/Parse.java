@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.model;
+package io.quorate.model.internal;
 
 import static io.quorate.text.UserInput.exact;
 import static io.quorate.text.UserInput.lowerCase;
@@ -8,6 +8,7 @@ import static io.quorate.text.UserInput.notA;
 import static io.quorate.text.UserInput.number;
 import static io.quorate.text.UserInput.strip;
 
+import io.quorate.model.NodeId;
 import io.quorate.text.Printable;
 import java.math.BigDecimal;
 import java.time.Duration;

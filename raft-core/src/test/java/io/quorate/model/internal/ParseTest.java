@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.model;
+package io.quorate.model.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.quorate.model.ClusterConfiguration;
+import io.quorate.model.MembershipChange;
+import io.quorate.model.NodeId;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
