@@ -17,7 +17,10 @@ final class PemBlocks {
   /** A block that begins in this line. One that is commented out has no body. */
   record Block(String type, String body, boolean isCommentedOut, int line) {}
 
-  private static final String BEGIN = "-----BEGIN ([A-Z0-9 ]+)-----";
+  /** Any label of RFC 7468. */
+  private static final String LABEL = "(?:[ -,.-~]|-(?!-))++";
+
+  private static final String BEGIN = "-----BEGIN (" + LABEL + ")-----";
   private static final String SIGNS = "-----BEGIN|/\\*|<!--|<#";
 
   private static final String COMMENTED_BODY = BEGIN + "(?=[\\w\\s+/=]*?\\n *+(?:[#;%!]|// ))";
@@ -32,7 +35,7 @@ final class PemBlocks {
   private static final String BEHIND_TEXT = "(?:(?!" + SIGNS + "|= *+-)[^\\\\\\p{C}\\uFFFD])++"
       + "(?<![\"'`\\[]|\\w>)" + BEGIN + " *+\\n";
 
-  private static final String BLOCK = "-----BEGIN (?<type>[A-Z0-9 ]+)-----"
+  private static final String BLOCK = "-----BEGIN (?<type>" + LABEL + ")-----"
       + "(?<body>(?:(?!-----|\\n *+// )[-\\w \\n+/=:,])*+)-----END \\k<type>-----";
 
   /** The next part of a file, by the first alternative that fits. */
@@ -42,6 +45,9 @@ final class PemBlocks {
 
   private static final Pattern MARKER = Pattern.compile(BEGIN);
   private static final Pattern SIGN = Pattern.compile(SIGNS);
+
+  /** A URI in the text that OpenSSL writes before a block. It begins no comment. */
+  private static final Pattern URI = Pattern.compile("(?:URI:|://)(?:(?!-----BEGIN)\\S)*+");
 
   private PemBlocks() {}
 
@@ -59,7 +65,7 @@ final class PemBlocks {
         for (Matcher marker = MARKER.matcher(part.group()); marker.find(); ) {
           blocks.add(new Block(marker.group(1), "", true, line));
         }
-      } else if (SIGN.matcher(part.group()).find()) {
+      } else if (SIGN.matcher(URI.matcher(part.group()).replaceAll("")).find()) {
         throw new IllegalArgumentException("line " + line + " begins a block or a comment that has"
             + " no end, or is mixed with other text. Give each BEGIN and END a line of its own,"
             + " with only Base64 between them, and delete what is commented out");

@@ -118,6 +118,7 @@ class PemBlocksTest {
         "# old\n" + OLD + "# new\n" + NEW,
         "# from /etc/ssl /*.crt\n" + OLD + NEW + "# and */\n",
         "subject=/CN=*.example\n" + OLD + "/* new */\n" + NEW,
+        "  URI:spiffe://example.org/ns/*, URI:urn:a/*/b\n" + OLD + "  URI:spiffe://b/*\n" + NEW,
         OLD.strip() + NEW,
         OLD.strip() + "\uFEFF" + NEW,
         "ca.crt: |\n" + (OLD + NEW).indent(4),
@@ -132,6 +133,13 @@ class PemBlocksTest {
     assertCounts(text, "old", "new");
   }
 
+  @Test
+  void readsAnyLabel() {
+    assertThat(PemBlocks.in(OLD.replace("CERTIFICATE", "X9.42 DH-PARAMETERS") + NEW))
+        .map(PemBlocks.Block::type)
+        .containsExactly("X9.42 DH-PARAMETERS", "CERTIFICATE");
+  }
+
   static Stream<String> refused() {
     return Stream.of(
         "ca: " + OLD.replace('\n', ' '),
@@ -142,6 +150,7 @@ class PemBlocksTest {
         "# CA=\"" + escaped(OLD) + "\"\n",
         "/*\n" + OLD,
         "old /*\n" + OLD + "*/\n",
+        "from https://a.example /*\n" + OLD + "*/\n",
         "# C:\\new /*\n" + OLD + "*/\n",
         "\uFFFD" + OLD,
         OLD.replace("-----END", "> -----END"),
