@@ -32,7 +32,7 @@ final class GivenProperties {
 
   /** Variables of the command line, and those that Kubernetes sets for a Service "quorate…". */
   private static final Pattern FOREIGN_VARIABLE = Pattern.compile(
-      "quorate\\.(servers|opts)=.*"
+      "quorate\\.(servers|opts|cache|identity|fencing\\.token|run[.\\[][^=]+)=.*"
           + "|quorate\\b.*\\.(service\\.(host|port.*)=|port\\[\\d+]\\..+=|port=(tcp|udp|sctp)://).*",
       Pattern.DOTALL);
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quorate.RaftConfig;
+import io.quorate.fixtures.Frozen;
 import io.quorate.transport.netty.RaftProperties;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,6 +21,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -189,8 +193,8 @@ class SettingsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "QUORATE_SERVERS",
-    "QUORATE_TLS_CA",
+    "QUORATE_RUN_0f3a",
+    "QUORATE_RUN_123",
     "QUORATE_PORT",
     "QUORATE_PORT_7100_TCP_ADDR",
     "QUORATE_SERVICE_HOST",
@@ -201,6 +205,27 @@ class SettingsTest {
   void ignoresVariablesOfTheCommandLineAndOfKubernetes(String variable) throws IOException {
     assertThat(read(clusterWith(variable, "tcp://host:7100"), "quorate.transport.tls: /tls"))
         .isNotNull();
+  }
+
+  @Test
+  void startsWithEachVariableThatTheCommandLineReadsOrSets() throws IOException {
+    Set<String> variables = new TreeSet<>();
+    Pattern name = Pattern.compile("QUORATE_[A-Z_]*[A-Z]\\b");
+    try (Stream<Path> files =
+        Files.walk(Frozen.REPOSITORY.resolve("raft-transport-netty/cli/src/main"))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        name.matcher(Files.readString(file))
+            .results()
+            .forEach(found -> variables.add(found.group()));
+      }
+    }
+
+    assertThat(variables).contains("QUORATE_FENCING_TOKEN", "QUORATE_CACHE");
+    for (String variable : variables) {
+      assertThat(read(clusterWith(variable, "x"), "quorate.transport.tls: /tls"))
+          .as(variable)
+          .isNotNull();
+    }
   }
 
   @ParameterizedTest
