@@ -89,6 +89,12 @@ public final class Quorate {
     }
     // Netty tests itself by encrypting a dummy key, and this program writes no other key store.
     system.putIfAbsent("keystore.pkcs12.keyPbeIterationCount", "1");
+    if (isCommand(args, "lock", "run")) {
+      // A forked child keeps this JVM's signal handlers until it becomes the program. By default,
+      // Java starts a helper, and can wait for ever if Ctrl-C ends that or Ctrl-Z stops it.
+      // Java reads this property once for the whole process, so run() must not set it.
+      system.setProperty("jdk.lang.Process.launchMechanism", "FORK");
+    }
     System.exit(run(args));
   }
 
@@ -97,15 +103,9 @@ public final class Quorate {
    * own program.
    */
   public static int run(String... args) {
-    boolean startsProgram = isCommand(args, "lock", "run");
-    if (startsProgram) {
-      // A forked child keeps this JVM's signal handlers until it becomes the program. By default,
-      // Java starts a helper, and can wait for ever if Ctrl-C ends that or Ctrl-Z stops it.
-      // Java reads this property once, at the latest in the first call of System.getenv.
-      System.setProperty("jdk.lang.Process.launchMechanism", "FORK");
-    }
+
     // A key, a value or a program's argument must not be replaced by the content of a file.
-    boolean takesData = isCommand(args, "map") || startsProgram;
+    boolean takesData = isCommand(args, "map") || isCommand(args, "lock", "run");
     return commandLine(args).setExpandAtFiles(!takesData).execute(args);
   }
 

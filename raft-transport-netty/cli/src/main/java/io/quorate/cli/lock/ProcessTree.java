@@ -46,7 +46,8 @@ final class ProcessTree implements AutoCloseable {
     String marker = "QUORATE_RUN_" + UUID.randomUUID().toString().replace("-", "");
     builder.environment().put(marker, "1");
     // The start would wait for ever if Ctrl-Z stopped the child before it has become the program.
-    // That can happen in an application that has fixed Java's launch mechanism before Quorate.run.
+    // That can happen with Java's default launch mechanism, in an application that calls
+    // Quorate.run.
     List<ProcessHandle> others = ProcessHandle.current().children().toList();
     AtomicBoolean hasStarted = new AtomicBoolean();
     CompletableFuture<?> waker = stops.firstExitCode.thenRun(() -> {
