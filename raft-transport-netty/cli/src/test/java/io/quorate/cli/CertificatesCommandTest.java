@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.cli;
 
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
+import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Codec;
@@ -12,11 +14,18 @@ import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.Tls;
 import io.quorate.transport.netty.loopback.LoopbackPorts;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -46,8 +55,10 @@ class CertificatesCommandTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       node_1                  | no DNS name
-      ../n1                   | no DNS name
-      n1,OU=x                 | no DNS name
+      ../n1                   | cannot name a folder
+      n1,OU=x                 | cannot name a folder
+      --client=a+OU=x         | cannot name a folder
+      --client=CA.crt         | cannot name a folder
       n1 N1                   | share the folder
       operator                | share the folder
       n1 --days=0             | --days
@@ -65,6 +76,84 @@ class CertificatesCommandTest {
     assertRefused(certificates("n2"), "--authority");
     assertThat(authority).doesNotExist();
     assertThat(tls.resolve("n2")).doesNotExist();
+  }
+
+  @Test
+  void anEmptyDirectoryDoesNotReuseAnAuthorityByAccident() throws IOException {
+    Files.writeString(authority, "the key of the last rotation");
+
+    assertRefused(certificates("n1"), "--authority to reuse it");
+    assertThat(tls).doesNotExist();
+  }
+
+  @Test
+  void anEmbeddedLockRunLeavesTheLaunchMechanismAlone() {
+    assertThat(Quorate.run("lock", "run", "--no-such-flag")).isEqualTo(2);
+    assertThat(System.getProperty("jdk.lang.Process.launchMechanism")).isNull();
+  }
+
+  @Test
+  @Tag("slow")
+  void aRenewalKeepsTheValidityAndRefusesARetiredAuthority() throws Exception {
+    Run first = certificates("--client=billing_api", "--operator=ann@example.com", "--days=30");
+    assertThat(first.out()).contains("Created the new authority");
+    Instant end = endOf("billing_api");
+
+    Run renewal = certificates("--client=billing_api");
+    assertThat(renewal.out())
+        .contains("Reused the existing authority")
+        .containsPattern("billing_api expires on [-\\d]+\\R")
+        .containsPattern("ann@example.com expires on [-\\d]+ \\(not renewed\\)");
+    assertThat(endOf("billing_api")).isBetween(end, end.plus(Duration.ofHours(2)));
+    assertThat(home.toFile().list()).containsExactlyInAnyOrder("tls", "tls-authority.p12");
+
+    Path next = home.resolve("next");
+    Run.of("certificates", next.toString(), "--client=billing_api", "--operator=ann");
+    Path trusted = tls.resolve("billing_api/ca.crt");
+    Files.write(trusted, Files.readAllBytes(next.resolve("ca.crt")), APPEND);
+    Files.copy(
+        next.resolve("billing_api/tls.crt"), tls.resolve("billing_api/tls.crt"), REPLACE_EXISTING);
+    assertRefused(certificates("--client=billing_api"), "to another authority");
+    assertRefused(certificates("n4"), "to another authority");
+    Files.delete(tls.resolve("billing_api/tls.crt"));
+    Files.copy(next.resolve("ca.crt"), trusted, REPLACE_EXISTING);
+    assertRefused(certificates("--client=billing_api"), "to another authority");
+  }
+
+  @Test
+  @Tag("slow")
+  void noCertificateOutlastsItsAuthority() throws Exception {
+    assertRefused(certificates("n1", "--authority=" + authorityFor(-1)), "ends on");
+    assertThat(tls).doesNotExist();
+
+    assertThat(certificates("--client=a", "--authority=" + authorityFor(3)).code())
+        .isZero();
+    X509Certificate signer = certificateIn(tls.resolve("ca.crt"));
+    assertThat(endOf("a"))
+        .isBetween(Instant.now().plus(Duration.ofDays(1)), signer.getNotAfter().toInstant());
+  }
+
+  /** Returns an authority that has begun a year ago, and ends in this number of days. */
+  private Path authorityFor(int days) throws Exception {
+    Path file = home.resolve("ca" + days + ".p12");
+    Path keytool = Path.of(System.getProperty("java.home"), "bin", "keytool");
+    List<String> command = new ArrayList<>(List.of("" + keytool, "-keystore", "" + file));
+    command.addAll(List.of(
+        ("-genkeypair -keyalg EC -storepass unprotected -alias ca -dname CN=old -ext bc:c -startdate -365d -validity "
+                + (365 + days))
+            .split(" ")));
+    assertThat(new ProcessBuilder(command).start().waitFor()).isZero();
+    return file;
+  }
+
+  private Instant endOf(String owner) throws Exception {
+    return certificateIn(tls.resolve(owner).resolve("tls.crt")).getNotAfter().toInstant();
+  }
+
+  private static X509Certificate certificateIn(Path file) throws Exception {
+    try (InputStream in = Files.newInputStream(file)) {
+      return (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(in);
+    }
   }
 
   @Test

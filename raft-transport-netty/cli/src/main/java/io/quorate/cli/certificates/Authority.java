@@ -10,6 +10,9 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.KeyStore.PrivateKeyEntry;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -18,7 +21,7 @@ import java.util.UUID;
  * A certificate authority in a key store that has no other key. The JDK's {@code keytool} makes
  * every key and signature, because the JDK has no API for certificates.
  */
-record Authority(KeyStore store) {
+record Authority(Path file, KeyStore store) {
   private static final String ALIAS = "ca";
 
   /** The format needs a password, but only the file's mode protects the key. */
@@ -28,7 +31,7 @@ record Authority(KeyStore store) {
   static void create(Path file) throws IOException, GeneralSecurityException, InterruptedException {
     KeyStore empty = KeyStore.getInstance("PKCS12");
     empty.load(null, null);
-    Path draft = draftOf(empty);
+    Path draft = draftOf(empty, file);
     try {
       // Java tells the authorities of a rotation apart by their names.
       String name = "Quorate authority " + UUID.randomUUID();
@@ -45,22 +48,45 @@ record Authority(KeyStore store) {
       if (!store.isKeyEntry(ALIAS)) {
         throw new IOException("it lacks the key");
       }
-      return new Authority(store);
+      return new Authority(file, store);
     } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
       throw new IOException("cannot read the authority " + file + ": " + e.getMessage(), e);
     }
   }
 
-  byte[] certificate() throws GeneralSecurityException {
-    return store.getCertificate(ALIAS).getEncoded();
+  X509Certificate certificate() throws GeneralSecurityException {
+    return (X509Certificate) store.getCertificate(ALIAS);
   }
 
-  /** Returns a new key, with a certificate for this subject alternative name. */
+  /** Returns the number of whole days until the authority expires. */
+  long daysLeft() throws GeneralSecurityException {
+    return ChronoUnit.DAYS.between(Instant.now(), certificate().getNotAfter().toInstant());
+  }
+
+  /** Returns the number of days for which a certificate was issued, without its early first day. */
+  static int daysOf(X509Certificate issued) {
+    long days = ChronoUnit.DAYS.between(
+        issued.getNotBefore().toInstant(), issued.getNotAfter().toInstant());
+    return Math.clamp(days - 1, 1, Integer.MAX_VALUE);
+  }
+
+  /**
+   * Returns a new key, with a certificate for this subject alternative name. It ends before the
+   * authority does.
+   */
   PrivateKeyEntry issue(String owner, String name, int days)
       throws IOException, GeneralSecurityException, InterruptedException {
-    Path draft = draftOf(store);
+    Path draft = draftOf(store, file);
     try {
-      generate(draft, "owner", owner, days, "-signer", ALIAS, "-ext", "san=" + name);
+      generate(
+          draft,
+          "owner",
+          owner,
+          Math.clamp(daysLeft(), 1, days),
+          "-signer",
+          ALIAS,
+          "-ext",
+          "san=" + name);
       return (PrivateKeyEntry) read(draft)
           .store
           .getEntry("owner", new KeyStore.PasswordProtection(PASSWORD.toCharArray()));
@@ -69,9 +95,13 @@ record Authority(KeyStore store) {
     }
   }
 
-  /** Returns a copy that only this user can read, and that does not outlast Ctrl-C. */
-  private static Path draftOf(KeyStore store) throws IOException, GeneralSecurityException {
-    Path draft = Files.createTempFile("quorate-", ".p12");
+  /**
+   * Returns a copy that only this user can read. It lies beside the key, because a kill leaves it.
+   */
+  private static Path draftOf(KeyStore store, Path key)
+      throws IOException, GeneralSecurityException {
+    Path draft = Files.createTempFile(
+        key.toAbsolutePath().resolveSibling(""), key.getFileName() + ".", ".part");
     draft.toFile().deleteOnExit();
     try (OutputStream out = Files.newOutputStream(draft)) {
       store.store(out, PASSWORD.toCharArray());

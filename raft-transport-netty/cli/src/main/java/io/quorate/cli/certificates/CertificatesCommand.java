@@ -1,24 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.cli.certificates;
 
+import static io.quorate.cli.certificates.Folder.OWN;
+import static io.quorate.cli.certificates.Folder.TRUSTED;
+
 import io.quorate.cli.console.UsageException;
-import io.quorate.spi.StorageDirectory;
+import io.quorate.text.Printable;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore.PrivateKeyEntry;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -58,7 +59,10 @@ public final class CertificatesCommand implements Callable<Integer> {
       description = "The authority's key, outside of DIR. Default: DIR-authority.p12.")
   private @Nullable Path authorityFile;
 
-  @Option(names = "--days", description = "Validity of the certificates. Default: 3650.")
+  @Option(
+      names = "--days",
+      description =
+          "Validity of the certificates. Default: that of a renewed certificate, or else 3650.")
   private int days = MAX_DAYS;
 
   @Spec
@@ -74,7 +78,12 @@ public final class CertificatesCommand implements Callable<Integer> {
     require(days > 0 && days <= MAX_DAYS, "--days must be 1 to " + MAX_DAYS);
     boolean isFirst = isEmpty(root);
     Map<String, String> names = names(root, isFirst);
-    if (isFirst && Files.notExists(key)) {
+    boolean isNew = isFirst && Files.notExists(key);
+    require(
+        !isFirst || isNew || authorityFile != null,
+        key + " exists, and its old certificates would stay valid: choose another directory for a"
+            + " new authority, or name that file with --authority to reuse it");
+    if (isNew) {
       Authority.create(key);
     }
     require(
@@ -82,28 +91,67 @@ public final class CertificatesCommand implements Callable<Integer> {
         root + " is not empty, and the key of its authority is not in " + key
             + ": name that file with --authority, or choose a new directory for a new cluster");
     Authority authority = Authority.read(key);
-    Path trusted = root.resolve("ca.crt");
-    if (isFirst) {
-      write(root, "ca.crt", "CERTIFICATE", authority.certificate());
-    }
+    X509Certificate signer = authority.certificate();
     require(
-        Files.exists(trusted) && Arrays.equals(read(trusted).getEncoded(), authority.certificate()),
-        key + " is not the authority of " + trusted + ": name the right file with --authority");
+        authority.daysLeft() > 0,
+        "the authority " + key + " ends on " + endOf(signer)
+            + ": choose a new directory for a new one");
+    if (isFirst) {
+      new Folder(root).write(TRUSTED, "CERTIFICATE", signer.getEncoded());
+    }
+    requireInUse(root, names.keySet(), key, signer);
     for (Map.Entry<String, String> name : names.entrySet()) {
-      Path folder = root.resolve(name.getKey());
-      PrivateKeyEntry own = authority.issue(name.getKey(), name.getValue(), days);
+      Folder folder = new Folder(root.resolve(name.getKey()));
+      PrivateKeyEntry own = authority.issue(name.getKey(), name.getValue(), daysFor(folder));
       // During a rotation, an existing file names both authorities.
-      if (Files.notExists(folder.resolve("ca.crt"))) {
-        write(folder, "ca.crt", "CERTIFICATE", authority.certificate());
+      if (folder.read(TRUSTED).isEmpty()) {
+        folder.write(TRUSTED, "CERTIFICATE", signer.getEncoded());
       }
-      write(folder, "tls.key", "PRIVATE KEY", own.getPrivateKey().getEncoded());
-      write(folder, "tls.crt", "CERTIFICATE", own.getCertificate().getEncoded());
+      folder.write("tls.key", "PRIVATE KEY", own.getPrivateKey().getEncoded());
+      folder.write(OWN, "CERTIFICATE", own.getCertificate().getEncoded());
     }
     PrintWriter out = spec.commandLine().getOut();
+    out.println((isNew ? "Created the new" : "Reused the existing") + " authority " + key
+        + ", which expires on " + endOf(signer) + ".");
     out.println("Wrote " + names.keySet() + " in " + root + ". Give each owner only its folder.");
+    for (Folder folder : foldersIn(root)) {
+      String owner = String.valueOf(folder.path().getFileName());
+      String note = names.containsKey(owner) ? "" : " (not renewed)";
+      folder
+          .own()
+          .ifPresent(own ->
+              out.println("  " + Printable.line(owner) + " expires on " + endOf(own) + note));
+    }
     out.println("Keep " + key + " secret and off the servers. Later calls need it.");
     out.flush();
     return 0;
+  }
+
+  /** Refuses the authority of another cluster, and one that a rotation has retired. */
+  private static void requireInUse(Path root, Set<String> owners, Path key, X509Certificate signer)
+      throws IOException {
+    require(
+        new Folder(root).read(TRUSTED).contains(signer),
+        key + " is not the authority of " + root.resolve(TRUSTED)
+            + ": name the right file with --authority");
+    for (Folder folder : foldersIn(root)) {
+      List<X509Certificate> trusted = folder.read(TRUSTED);
+      boolean isNamed = owners.contains(String.valueOf(folder.path().getFileName()));
+      require(
+          !folder.hasLeft(signer) && (!isNamed || trusted.isEmpty() || trusted.contains(signer)),
+          folder.path() + " has changed from " + key
+              + " to another authority: use the directory of that one");
+    }
+  }
+
+  private int daysFor(Folder folder) throws IOException {
+    return spec.commandLine().getParseResult().hasMatchedOption("--days")
+        ? days
+        : folder.own().map(Authority::daysOf).orElse(days);
+  }
+
+  private static LocalDate endOf(X509Certificate certificate) {
+    return LocalDate.ofInstant(certificate.getNotAfter().toInstant(), ZoneOffset.UTC);
   }
 
   /** Returns the subject alternative name for each folder. */
@@ -128,17 +176,22 @@ public final class CertificatesCommand implements Callable<Integer> {
   private static void add(Map<String, String> names, Path root, String owner, String name)
       throws IOException, GeneralSecurityException {
     require(
-        owner.matches("(?!ca\\.crt$)[A-Za-z0-9][A-Za-z0-9-]*+(\\.[A-Za-z0-9][A-Za-z0-9-]*+)*+"),
+        owner.matches("(?i)(?!ca\\.crt$)[a-z0-9][\\w.@-]*+"),
+        "\"" + owner + "\" cannot name a folder: use letters, digits and the signs _.@-");
+    require(
+        !name.startsWith("dns:") || owner.matches("(?i)[a-z0-9-]++(\\.[a-z0-9][a-z0-9-]*+)*+"),
         "\"" + owner + "\" is no DNS name, which keytool demands: use letters, digits and hyphens,"
             + " or create the certificates with OpenSSL");
     require(names.put(owner, name) == null, "two owners would share the folder " + owner);
-    Path earlier = root.resolve(owner).resolve("tls.crt");
-    if (Files.exists(earlier)) {
-      Collection<List<?>> present = read(earlier).getSubjectAlternativeNames();
+    Folder folder = new Folder(root.resolve(owner));
+    X509Certificate earlier = folder.own().orElse(null);
+    if (earlier != null) {
+      Collection<List<?>> present = earlier.getSubjectAlternativeNames();
       String value = name.substring(name.indexOf(':') + 1);
       require(
           present != null && present.stream().anyMatch(one -> one.contains(value)),
-          earlier + " has another role: renew a client with --client, an operator with --operator,"
+          folder.path()
+              + " has another role: renew a client with --client, an operator with --operator,"
               + " and a server with its id");
     }
   }
@@ -149,21 +202,15 @@ public final class CertificatesCommand implements Callable<Integer> {
     }
   }
 
-  private static X509Certificate read(Path file) throws IOException, GeneralSecurityException {
-    try (InputStream in = Files.newInputStream(file)) {
-      return (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(in);
+  private static List<Folder> foldersIn(Path root) throws IOException {
+    try (Stream<Path> files = Files.list(root)) {
+      return files
+          .filter(Files::isDirectory)
+          .sorted()
+          .map(Folder::new)
+          .filter(Folder::isReadable)
+          .toList();
     }
-  }
-
-  /** Replaces a PEM file atomically, because a server may read it. Only this user can read it. */
-  private static void write(Path folder, String file, String label, byte[] content)
-      throws IOException {
-    StorageDirectory.create(folder);
-    String lines = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content);
-    Path draft = Files.writeString(
-        Files.createTempFile(folder, file, ".part"),
-        "-----BEGIN " + label + "-----\n" + lines + "\n-----END " + label + "-----\n");
-    Files.move(draft, folder.resolve(file), StandardCopyOption.ATOMIC_MOVE);
   }
 
   private static void require(boolean holds, String mistake) {
