@@ -98,9 +98,6 @@ module io.quorate {
       io.quorate.transport.netty;
   exports io.quorate.directory to
       quorate.cli;
-  exports io.quorate.message.extension to
-      io.quorate.testing,
-      io.quorate.transport.netty;
   exports io.quorate.model.internal to
       quorate.cli,
       io.quorate.rehearsal,

@@ -24,7 +24,6 @@ class DispatchTest {
 
   @ParameterizedTest
   @CsvSource({
-    "core/Receiving runtime/TaskHandler runtime/NodeInbox runtime/MessageRouter, io.quorate.message.Message",
     "runtime/TaskHandler, io.quorate.runtime.context.LoopTask",
     "runtime/apply/ApplyWorker, io.quorate.runtime.context.ApplierTask",
     "runtime/snapshot/SnapshotTransfers, io.quorate.runtime.snapshot.SnapshotTransfers$Task",

@@ -9,9 +9,9 @@ import io.quorate.core.clock.BacklogThreadWait;
 import io.quorate.core.progress.ForwardedCommands;
 import io.quorate.core.progress.Progress;
 import io.quorate.core.quorum.Quorum;
-import io.quorate.message.extension.BacklogMessage;
-import io.quorate.message.extension.BacklogMessage.Answer;
-import io.quorate.message.extension.BacklogMessage.Question;
+import io.quorate.message.CheckMessage.BacklogRequest;
+import io.quorate.message.CheckMessage.BacklogResponse;
+import io.quorate.message.CheckMessage.BacklogResponse.Backlogs;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * {@link BacklogThreadWait} for longer than the timeout, but so few entries cannot show that it
  * lags.
  *
- * <p>Only a slow follower asks for the backlogs of the others ({@code BacklogMessage}), so a
+ * <p>Only a slow follower asks for the backlogs of the others ({@link BacklogRequest}), so a
  * healthy group sends nothing more. A witness counts like the best voter.
  *
  * <p>A follower with callers waits for the leader's state machine, so it cannot show that it is
@@ -159,7 +159,8 @@ final class BacklogCheck {
       handOver(leader);
     } else if (known != null && state.now >= askAt) {
       askAt = state.now + state.options.heartbeatInterval();
-      send(known, new Question());
+      state.outbox.add(new Effect.SendCheck(
+          new BacklogRequest(state.logId, state.self, known, state.currentTerm)));
     }
   }
 
@@ -234,16 +235,16 @@ final class BacklogCheck {
     return election.isByTransfer() && leader.since < busyFollowerUntil;
   }
 
-  /** Handles a message of the current term. */
-  void onMessage(NodeId from, BacklogMessage content) {
-    if (content instanceof Answer answer) {
-      compare(answer);
-    } else if (state.role instanceof Leader leader && knowsFollowers(leader)) {
-      send(from, backlogs(leader));
+  /** Handles a request of the current term. */
+  void onRequest(BacklogRequest request) {
+    if (state.role instanceof Leader leader && knowsFollowers(leader)) {
+      state.outbox.add(new Effect.SendCheck(new BacklogResponse(
+          state.logId, state.self, request.from(), state.currentTerm, backlogs(leader))));
     }
   }
 
-  private void compare(Answer others) {
+  /** Compares this server with the backlogs that the leader of the current term knows. */
+  void compare(Backlogs others) {
     if (others.smallest() > entries() / 2) {
       state.applyStall.setLagging(false);
     } else if (isFaster(others.ofMajority(), 0)) {
@@ -273,7 +274,7 @@ final class BacklogCheck {
   }
 
   /** Returns the backlogs of the voters. A witness counts like the best voter, as it has none. */
-  private Answer backlogs(Leader leader) {
+  private Backlogs backlogs(Leader leader) {
     ClusterConfiguration configuration = state.configuration();
     long furthest = configuration.allVoters().stream()
         .filter(voter -> !configuration.member(voter).isWitness())
@@ -283,7 +284,7 @@ final class BacklogCheck {
     long ofMajority = Quorum.committedIndex(
         configuration,
         voter -> configuration.member(voter).isWitness() ? furthest : reached(leader, voter));
-    return new Answer(state.commitIndex - ofMajority, state.commitIndex - furthest);
+    return new Backlogs(state.commitIndex - ofMajority, state.commitIndex - furthest);
   }
 
   /** Returns the last entry that a voter has applied, or 0 if that voter cannot serve. */
@@ -341,11 +342,6 @@ final class BacklogCheck {
     return threadWait.areRare()
         && hasInherited(leader)
         && state.now - leader.since < MEMORY * timeout;
-  }
-
-  private void send(NodeId to, BacklogMessage content) {
-    state.outbox.add(
-        new Effect.SendCheck(content.toMessage(state.logId, state.self, to, state.currentTerm)));
   }
 
   /** Returns the time of the next measurement of a leader that no heartbeat wakes. */

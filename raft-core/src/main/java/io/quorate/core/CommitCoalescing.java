@@ -5,7 +5,7 @@ import io.quorate.core.Role.Leader;
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
 import io.quorate.core.progress.Progress;
-import io.quorate.message.extension.PatienceMessage;
+import io.quorate.message.CheckMessage.CommitDelay;
 import io.quorate.model.NodeId;
 
 /**
@@ -48,8 +48,9 @@ final class CommitCoalescing {
   }
 
   /** Handles a message of the current term. */
-  void onMessage(NodeId from, PatienceMessage message) {
-    Progress follower = state.role instanceof Leader leader ? leader.follower(from) : null;
+  void onConsent(CommitDelay message) {
+    Progress follower =
+        state.role instanceof Leader leader ? leader.follower(message.from()) : null;
     if (follower != null) {
       long delay = Math.max(0, Math.min(message.delayNanos(), state.options.coalescingDelay()));
       follower.commit.onConsent(delay, state.now + CONSENT_DELAYS * delay);
@@ -87,7 +88,7 @@ final class CommitCoalescing {
 
   private void send(NodeId leader, long delay) {
     state.outbox.add(new Effect.SendCheck(
-        new PatienceMessage(delay).toMessage(state.logId, state.self, leader, state.currentTerm)));
+        new CommitDelay(state.logId, state.self, leader, state.currentTerm, delay)));
   }
 
   /** Changes of the leader or the members, and votes on failed commands, wait for all servers. */

@@ -8,11 +8,11 @@ import io.quorate.core.progress.DigestComparison;
 import io.quorate.core.progress.DigestMajority;
 import io.quorate.core.progress.DigestMajority.Case;
 import io.quorate.core.progress.Progress;
-import io.quorate.message.extension.StateCheck;
-import io.quorate.message.extension.StateCheck.Blame;
-import io.quorate.message.extension.StateCheck.Report;
-import io.quorate.message.extension.StateCheck.Ruling;
-import io.quorate.message.extension.StateCheck.Verdict;
+import io.quorate.message.CheckMessage;
+import io.quorate.message.CheckMessage.DigestReport;
+import io.quorate.message.CheckMessage.DigestVerdict;
+import io.quorate.message.Ruling;
+import io.quorate.message.Ruling.Blame;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
 import io.quorate.model.StateDifference;
@@ -82,14 +82,19 @@ final class DigestCheck {
   private void report(NodeId leader) {
     isAsked = false;
     reportAt = state.now + state.options.heartbeatInterval() / 2;
-    send(
+    send(new DigestReport(
+        state.logId,
+        state.self,
         leader,
-        new Report(state.digestStatus.ruling(), newest(), state.digestStatus.hasRestarted()));
+        state.currentTerm,
+        state.digestStatus.ruling(),
+        newest(),
+        state.digestStatus.hasRestarted()));
   }
 
   /** Takes the leader's verdict, unless it is about a state of an earlier process. */
-  void onVerdict(NodeId from, Verdict verdict) {
-    if (!from.equals(state.role.leader())) {
+  void onVerdict(DigestVerdict verdict) {
+    if (!verdict.from().equals(state.role.leader())) {
       return;
     }
     isAsked |= verdict.asks();
@@ -125,11 +130,11 @@ final class DigestCheck {
   }
 
   /** Answers the report of a follower. */
-  void onReport(NodeId from, Report report) {
+  void onReport(DigestReport report) {
     if (!(state.role instanceof Leader leader)) {
       return;
     }
-    Progress follower = leader.follower(from);
+    Progress follower = leader.follower(report.from());
     if (follower == null) {
       return;
     }
@@ -145,12 +150,21 @@ final class DigestCheck {
 
   private void sendVerdict(Progress follower) {
     long reminder = state.now + state.options.heartbeatInterval() / 2;
-    send(follower.id, follower.contact.comparison.verdict(state.log.lastIndex(), reminder));
+    DigestComparison comparison = follower.contact.comparison;
+    comparison.remindAt(reminder);
+    send(new DigestVerdict(
+        state.logId,
+        state.self,
+        follower.id,
+        state.currentTerm,
+        comparison.ruling(),
+        state.log.lastIndex(),
+        comparison.isDisputed(),
+        comparison.isChosen()));
   }
 
-  private void send(NodeId to, StateCheck content) {
-    state.outbox.add(
-        new Effect.SendCheck(content.toMessage(state.logId, state.self, to, state.currentTerm)));
+  private void send(CheckMessage message) {
+    state.outbox.add(new Effect.SendCheck(message));
   }
 
   /**

@@ -7,6 +7,7 @@ import io.quorate.core.Role.Leader;
 import io.quorate.core.Role.PreCandidate;
 import io.quorate.core.quorum.Quorum.Vote;
 import io.quorate.core.quorum.VoteTally;
+import io.quorate.message.CoreMessage.Removed;
 import io.quorate.message.PreVote;
 import io.quorate.message.PreVoteResponse;
 import io.quorate.message.RequestVote;
@@ -267,7 +268,7 @@ final class Election {
   }
 
   void onPreVoteResponse(PreVoteResponse response) {
-    voteHints.noteRemoval(response);
+    voteHints.noteRemoval(response.from(), response.removedAt());
     voteHints.note(response.from(), response.diskId());
     if (response.granted()) {
       if (state.role instanceof PreCandidate preCandidate
@@ -287,6 +288,11 @@ final class Election {
       preCandidate.tally().count(response.from(), false);
       onPreVoteCounted(preCandidate);
     }
+  }
+
+  void onRemoved(Removed news) {
+    voteHints.noteRemoval(news.from(), news.removedAt());
+    voteHints.note(news.from(), news.diskId());
   }
 
   private void onPreVoteCounted(PreCandidate preCandidate) {

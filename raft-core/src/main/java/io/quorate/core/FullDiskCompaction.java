@@ -5,9 +5,9 @@ import io.quorate.core.Role.Leader;
 import io.quorate.core.api.SnapshotNeed;
 import io.quorate.core.api.SnapshotNeed.Compaction;
 import io.quorate.core.api.SnapshotNeed.Copy;
-import io.quorate.core.api.WireSentinels;
 import io.quorate.core.progress.FullDiskFollower;
 import io.quorate.core.progress.Progress;
+import io.quorate.message.CoreMessage.WakeUp;
 import io.quorate.model.NodeId;
 
 /**
@@ -55,8 +55,7 @@ final class FullDiskCompaction {
   private void wakeLeader() {
     NodeId leader = state.role.leader();
     if (leader != null && state.quiescentFollower.isQuiescent()) {
-      state.send(
-          WireSentinels.wakeUp(state.logId, state.self, leader, state.currentTerm, state.diskId));
+      state.send(new WakeUp(state.logId, state.self, leader, state.currentTerm, state.diskId));
       if (state.isVoter()) {
         state.timer.restart();
       }

@@ -8,11 +8,11 @@ import io.quorate.core.progress.Progress;
 import io.quorate.core.quorum.Quorum;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
-import io.quorate.message.ExtensionMessage;
+import io.quorate.message.CheckMessage;
+import io.quorate.message.CheckMessage.BacklogRequest;
+import io.quorate.message.CheckMessage.Wait;
 import io.quorate.message.FollowerReport;
-import io.quorate.message.extension.BacklogMessage;
-import io.quorate.message.extension.ReadQuestion;
-import io.quorate.message.extension.WaitMessage;
+import io.quorate.message.Message;
 import io.quorate.model.NodeId;
 import java.util.List;
 import java.util.TreeSet;
@@ -118,6 +118,15 @@ final class Quiescence {
     return lost.contains(follower.id) && !answers;
   }
 
+  /** Returns whether a message shows that its sender needs something. */
+  private static boolean wakesLeader(Message message) {
+    if (message instanceof CheckMessage) {
+      return message instanceof BacklogRequest
+          || (message instanceof Wait wait && wait.signal() == Wait.Signal.CHALLENGE);
+    }
+    return !(message instanceof AppendEntriesResponse);
+  }
+
   /** Ends the quiescence if this input gives the group something to do. */
   void after(Input input) {
     state.quiescentFollower.after(input, lost);
@@ -132,13 +141,9 @@ final class Quiescence {
         }
       }
     } else if (isWanted()) {
-      // Each message other than an answer to a heartbeat shows that its sender needs something.
-      boolean isCalled = input instanceof Input.Received received
-          && !(received.message() instanceof AppendEntriesResponse)
-          && (!(received.message() instanceof ExtensionMessage extension)
-              || ReadQuestion.isIn(extension)
-              || BacklogMessage.isIn(extension)
-              || WaitMessage.typeOf(extension) == WaitMessage.Signal.CHALLENGE);
+
+      boolean isCalled =
+          input instanceof Input.Received received && wakesLeader(received.message());
       // A server that has taken this one for lost may have elected another leader.
       boolean isForgotten =
           input instanceof Input.ForgetLeader forget && forget.leader().equals(state.self);

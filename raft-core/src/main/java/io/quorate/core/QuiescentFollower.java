@@ -2,7 +2,7 @@
 package io.quorate.core;
 
 import io.quorate.core.api.Input;
-import io.quorate.core.api.WireSentinels;
+import io.quorate.message.CoreMessage.Call;
 import io.quorate.message.Message;
 import io.quorate.model.NodeId;
 import java.util.List;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *       is lost. Otherwise the former leader would lead its old term for ever.
  * </ul>
  *
- * <p>Both use {@link WireSentinels#call}.
+ * <p>Both send a {@link Call}.
  *
  * <p>Design: {@code docs/design/network.md}.
  */
@@ -127,6 +127,6 @@ final class QuiescentFollower {
   }
 
   private void call(NodeId server) {
-    state.send(WireSentinels.call(state.logId, state.self, server, state.currentTerm));
+    state.send(new Call(state.logId, state.self, server, state.currentTerm));
   }
 }

@@ -7,12 +7,13 @@ import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
 import io.quorate.core.api.ReadRequest;
 import io.quorate.core.api.Refusal;
-import io.quorate.core.api.WireSentinels;
 import io.quorate.core.progress.Progress;
 import io.quorate.core.quorum.Quorum;
+import io.quorate.message.CoreMessage.Call;
+import io.quorate.message.CoreMessage.Removed;
+import io.quorate.message.Message;
 import io.quorate.message.ReadIndex;
 import io.quorate.message.ReadIndexResponse;
-import io.quorate.message.extension.ReadQuestion;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.Member;
 import io.quorate.model.NodeId;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Linearizable reads without a log entry (dissertation §6.4). A leader lets a quorum confirm that
@@ -88,8 +90,7 @@ final class Reading {
     long term = state.currentTerm;
     forwarded.put(request, new Forwarded(reads, leader, term));
     forwardedReads += reads.size();
-    state.send(
-        new ReadQuestion(request, state.diskId).toMessage(state.logId, state.self, leader, term));
+    state.send(new ReadIndex(state.logId, state.self, leader, term, request, state.diskId));
   }
 
   private void postponeRepetition() {
@@ -100,29 +101,37 @@ final class Reading {
     state.outbox.add(new Effect.ReadsFailed(reads, reason, state.role.leader()));
   }
 
-  /**
-   * Handles a question of another server in the current term.
-   *
-   * @param diskId disk that the question names, or 0
-   */
-  void onReadIndex(ReadIndex request, long diskId) {
-    boolean taken = state.role instanceof Leader leader
-        && !transfer.isUnderWay()
-        && state.configuration().isMember(request.from())
-        && take(leader, request, diskId);
-    if (!taken) {
-      refuse(request);
+  /** Handles a question of another server in the current term. */
+  void onReadIndex(ReadIndex request) {
+    Leader leader = leaderFor(request.from());
+    if (leader == null || !take(leader, request)) {
+      refuse(request, request.request());
     }
   }
 
-  /** Returns false if too many reads wait. */
-  private boolean take(Leader leader, ReadIndex request, long diskId) {
-    Remote read = new Remote(request.from(), request.request());
-    if (WireSentinels.isCall(request)) {
-      return leader.reads.add(List.of(read));
+  /** Handles a call in the current term like a read, whose round sends the heartbeats. */
+  void onCall(Call call) {
+    Leader leader = leaderFor(call.from());
+    if (leader == null || !leader.reads.add(List.of(new Remote(call.from(), Call.REQUEST)))) {
+      refuse(call, Call.REQUEST);
     }
+  }
+
+  /** Returns the role of this server if it takes the questions of another one. */
+  private @Nullable Leader leaderFor(NodeId asker) {
+    return state.role instanceof Leader leader
+            && !transfer.isUnderWay()
+            && state.configuration().isMember(asker)
+        ? leader
+        : null;
+  }
+
+  /** Returns false if too many reads wait. */
+  private boolean take(Leader leader, ReadIndex request) {
+    Remote read = new Remote(request.from(), request.request());
     Progress asker = leader.reliable(request.from());
-    if (asker == null || !(confirmsTerm(asker, diskId) || leader.reads.isConfirmed(read))) {
+    if (asker == null
+        || !(confirmsTerm(asker, request.diskId()) || leader.reads.isConfirmed(read))) {
       return leader.reads.addOnce(read);
     }
     leader.reads.addConfirmed(read, state.commitIndex);
@@ -156,13 +165,14 @@ final class Reading {
   }
 
   /** Answers a question that this server cannot answer, or that comes from an earlier term. */
-  void refuse(ReadIndex request) {
+  void refuse(Message request, long number) {
     long removedAt = state.removalOf(request.from());
     // Without a leader, this server may have missed the addition of a joiner that asks.
-    if (removedAt > 0 && (state.role.leader() != null || !WireSentinels.isCall(request))) {
-      state.send(WireSentinels.removalNotice(request, state.currentTerm, state.diskId, removedAt));
+    if (removedAt > 0 && (state.role.leader() != null || !(request instanceof Call))) {
+      state.send(new Removed(
+          request.log(), state.self, request.from(), state.currentTerm, state.diskId, removedAt));
     }
-    ReadRounds.answer(state, new Remote(request.from(), request.request()), -1);
+    ReadRounds.answer(state, new Remote(request.from(), number), -1);
   }
 
   /**
@@ -202,8 +212,7 @@ final class Reading {
 
   /**
    * Fails the reads that wait for a server which no longer leads. Asks the leader again if it has
-   * not answered for two heartbeats, because the question or the answer may be lost. The repetition
-   * is a plain {@link ReadIndex}, so that a transport which drops extensions fails no read.
+   * not answered for two heartbeats, because the question or the answer may be lost.
    */
   void retryOrFail() {
     Map.Entry<Long, Forwarded> newest = forwarded.lastEntry();
@@ -215,8 +224,8 @@ final class Reading {
       state.outbox.add(ReadRounds.refusal(remove(forwarded), state.role));
     } else if (state.now - repeatAt >= 0) {
       postponeRepetition();
-      state.send(
-          new ReadIndex(state.logId, state.self, question.leader, question.term, newest.getKey()));
+      state.send(new ReadIndex(
+          state.logId, state.self, question.leader, question.term, newest.getKey(), state.diskId));
     }
   }
 

@@ -7,9 +7,20 @@ import io.quorate.core.log.ProtocolViolation;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.AppendEntriesResponse.Refused;
+import io.quorate.message.CheckMessage;
+import io.quorate.message.CheckMessage.BacklogRequest;
+import io.quorate.message.CheckMessage.BacklogResponse;
+import io.quorate.message.CheckMessage.CommitDelay;
+import io.quorate.message.CheckMessage.DigestReport;
+import io.quorate.message.CheckMessage.DigestVerdict;
+import io.quorate.message.CheckMessage.Wait;
 import io.quorate.message.CopiedEntries;
 import io.quorate.message.CopyEntries;
-import io.quorate.message.ExtensionMessage;
+import io.quorate.message.CoreMessage;
+import io.quorate.message.CoreMessage.Call;
+import io.quorate.message.CoreMessage.Removed;
+import io.quorate.message.CoreMessage.Replaced;
+import io.quorate.message.CoreMessage.WakeUp;
 import io.quorate.message.InstallSnapshot;
 import io.quorate.message.InstallSnapshotResponse;
 import io.quorate.message.Message;
@@ -21,11 +32,6 @@ import io.quorate.message.RequestVote;
 import io.quorate.message.RequestVoteResponse;
 import io.quorate.message.SeedReport;
 import io.quorate.message.TimeoutNow;
-import io.quorate.message.extension.BacklogMessage;
-import io.quorate.message.extension.PatienceMessage;
-import io.quorate.message.extension.ReadQuestion;
-import io.quorate.message.extension.StateCheck;
-import io.quorate.message.extension.WaitMessage;
 
 /**
  * Decides by a message's term and type which part of the core handles it (paper, figure 2: "Rules
@@ -46,37 +52,21 @@ record Receiving(
     BacklogCheck backlogCheck,
     WaitCheck waitCheck,
     CommitCoalescing coalescing) {
-  private static final long NO_DISK = 0;
 
   void receive(Message message) {
     if (!message.to().equals(state.self) || !message.group().equals(state.logId.group())) {
       throw new ProtocolViolation("a message for another server: " + message);
     }
-    if (!(message instanceof ExtensionMessage extension) || WaitMessage.isReplacement(message)) {
-      receiveByTerm(message, NO_DISK);
-    } else if (ReadQuestion.isIn(extension)) {
-      receiveQuestion(extension);
+    if (!(message instanceof CoreMessage forCore)) {
+      throw new IllegalArgumentException("no part of the core handles " + message);
+    } else if (message instanceof CheckMessage check) {
+      receiveCheck(check);
     } else {
-      receiveCheck(extension);
+      receiveByTerm(forCore);
     }
   }
 
-  /** Handles a question under the same rules for forks and terms as one that names no disk. */
-  private void receiveQuestion(ExtensionMessage message) {
-    ReadQuestion question;
-    try {
-      question = ReadQuestion.of(message);
-    } catch (IllegalArgumentException e) {
-      state.outbox.add(new Effect.MessageIgnored(message, String.valueOf(e.getMessage())));
-      return;
-    }
-    receiveByTerm(
-        new ReadIndex(
-            message.log(), message.from(), message.to(), message.term(), question.request()),
-        question.diskId());
-  }
-
-  private void receiveByTerm(Message message, long askingDisk) {
+  private void receiveByTerm(CoreMessage message) {
     if (!forks.admits(message)) {
       return;
     }
@@ -108,6 +98,9 @@ record Receiving(
       election.onPreVoteResponse(response);
       return;
     }
+    if (message instanceof Removed news) {
+      election.onRemoved(news);
+    }
     if (message instanceof RequestVote && message.term() > state.currentTerm) {
       waitCheck.onCandidate();
     }
@@ -120,50 +113,24 @@ record Receiving(
       state.become(new Follower(null));
     }
     if (message.term() == state.currentTerm) {
-      receiveOfCurrentTerm(message, askingDisk);
+      receiveOfCurrentTerm(message);
     } else {
       receiveOfEarlierTerm(message);
     }
   }
 
-  /** Handles an extension. Its sender repeats it, so it need not change the term. */
-  private void receiveCheck(ExtensionMessage message) {
-    boolean isLate = message.term() == state.currentTerm - 1;
-    if ((message.term() != state.currentTerm && !isLate) || !message.log().equals(state.logId)) {
+  private void receiveCheck(CheckMessage message) {
+    if (!message.log().equals(state.logId)) {
       return;
     }
-    Object content;
-    try {
-      content = contentOf(message);
-    } catch (IllegalArgumentException e) {
-      state.outbox.add(new Effect.MessageIgnored(message, String.valueOf(e.getMessage())));
-      return;
-    }
-    if (isLate) {
+    if (message.term() == state.currentTerm) {
+      receiveOfCurrentTerm(message);
+    } else if (message.term() == state.currentTerm - 1
+        && message instanceof DigestVerdict verdict
+        && verdict.named()) {
       // The order to start an election overtakes the verdict that excuses a named server.
-      if (content instanceof StateCheck.Verdict verdict && verdict.named()) {
-        state.digestStatus.onChosen(state.currentTerm);
-      }
-    } else if (content instanceof BacklogMessage backlogs) {
-      backlogCheck.onMessage(message.from(), backlogs);
-    } else if (content instanceof WaitMessage waits) {
-      waitCheck.onMessage(message.from(), waits);
-    } else if (content instanceof PatienceMessage consent) {
-      coalescing.onMessage(message.from(), consent);
-    } else if (content instanceof StateCheck.Report report) {
-      digests.onReport(message.from(), report);
-    } else {
-      digests.onVerdict(message.from(), (StateCheck.Verdict) content);
+      state.digestStatus.onChosen(state.currentTerm);
     }
-  }
-
-  private static Object contentOf(ExtensionMessage message) {
-    if (PatienceMessage.isIn(message)) {
-      return PatienceMessage.of(message);
-    } else if (WaitMessage.typeOf(message) != null) {
-      return WaitMessage.of(message);
-    }
-    return BacklogMessage.isIn(message) ? BacklogMessage.of(message) : StateCheck.of(message);
   }
 
   /**
@@ -186,7 +153,7 @@ record Receiving(
     }
   }
 
-  private void receiveOfCurrentTerm(Message message, long askingDisk) {
+  private void receiveOfCurrentTerm(CoreMessage message) {
     switch (message) {
       case AppendEntries request -> {
         appending.onAppendEntries(request);
@@ -203,16 +170,25 @@ record Receiving(
       }
       case InstallSnapshot request -> snapshots.onInstallSnapshot(request);
       case InstallSnapshotResponse response -> acknowledgements.onInstallSnapshotResponse(response);
-      case ReadIndex request -> reading.onReadIndex(request, askingDisk);
+      case ReadIndex request -> reading.onReadIndex(request);
+      case Call call -> reading.onCall(call);
       case ReadIndexResponse response -> reading.onReadIndexResponse(response);
       case CopyEntries request -> relaySource.onCopyEntries(request);
       case CopiedEntries answer -> appending.onCopiedEntries(answer);
       case TimeoutNow request -> election.onTimeoutNow(request);
-      case ExtensionMessage _ -> {
-        // Only the notice of a replacement comes here, and its term was all that it had to tell.
-      }
-      // The driver keeps the other messages. It assembles the chunks of a snapshot, for example.
-      default -> throw new IllegalArgumentException("no part of the core handles " + message);
+      case DigestReport report -> digests.onReport(report);
+      case DigestVerdict verdict -> digests.onVerdict(verdict);
+      case BacklogRequest request -> backlogCheck.onRequest(request);
+      case BacklogResponse response -> backlogCheck.compare(response.backlogs());
+      case CommitDelay consent -> coalescing.onConsent(consent);
+      case Wait wait -> waitCheck.onMessage(wait);
+      case Replaced _ -> {} // Its term was all that it had to tell.
+      case WakeUp _ -> {} // Every such message ends the quiescence.
+      // These count in any term, and are handled already.
+      case Removed _ -> {}
+      case PreVote _ -> {}
+      case PreVoteResponse _ -> {}
+      case SeedReport _ -> {}
     }
   }
 
@@ -229,7 +205,9 @@ record Receiving(
     } else if (message instanceof InstallSnapshot request) {
       snapshots.onStale(request);
     } else if (message instanceof ReadIndex request) {
-      reading.refuse(request);
+      reading.refuse(request, request.request());
+    } else if (message instanceof Call call) {
+      reading.refuse(call, Call.REQUEST);
     } else if (message instanceof RequestVoteResponse response) {
       election.onLateResponse(response);
     }

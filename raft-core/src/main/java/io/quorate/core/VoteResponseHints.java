@@ -3,8 +3,7 @@ package io.quorate.core;
 
 import io.quorate.core.Role.Follower;
 import io.quorate.core.Role.PreCandidate;
-import io.quorate.core.api.WireSentinels;
-import io.quorate.message.PreVoteResponse;
+import io.quorate.message.CoreMessage.Call;
 import io.quorate.model.NodeId;
 import java.util.List;
 import java.util.Map;
@@ -90,7 +89,7 @@ final class VoteResponseHints {
     }
     // The current term may come from a lost election of this server, and would depose the leader.
     long term = state.log.last().term();
-    asked.forEach(other -> state.send(WireSentinels.call(state.logId, state.self, other, term)));
+    asked.forEach(other -> state.send(new Call(state.logId, state.self, other, term)));
   }
 
   /**
@@ -98,22 +97,22 @@ final class VoteResponseHints {
    * voters must report that, because a single one may belong to another cluster by now. If the
    * cluster adds this server again, the server accepts its leader as usual.
    */
-  void noteRemoval(PreVoteResponse response) {
-    if (response.removedAt() > 0) {
-      removals.put(response.from(), response.removedAt());
+  void noteRemoval(NodeId from, long removedAt) {
+    if (removedAt > 0) {
+      removals.put(from, removedAt);
     } else {
-      removals.remove(response.from());
+      removals.remove(from);
     }
     List<NodeId> others = state.otherVoters();
     long admitted = state.isMissing() ? state.admission.index() : 0;
     long own = Math.max(Math.max(1, admitted), state.log.configurationIndex());
     long agree =
         others.stream().filter(voter -> removals.getOrDefault(voter, 0L) >= own).count();
-    if (isRemovalByOwnLeader(response, own)) {
-      state.removedAt = response.removedAt();
+    if (removedAt >= own && isSilentLeader(from)) {
+      state.removedAt = removedAt;
       state.become(new Follower(null));
     } else if (agree > others.size() / 2) {
-      state.removedAt = response.removedAt();
+      state.removedAt = removedAt;
       if (state.role instanceof PreCandidate) {
         state.become(new Follower(null));
       }
@@ -121,14 +120,13 @@ final class VoteResponseHints {
   }
 
   /**
-   * Returns whether the leader has answered a request with the news of this server's removal. A
+   * Returns whether a server is the leader, whose news of this server's removal then suffices. A
    * server without election timers asks for no pre-votes, and so learns it in no other way. The
    * news is outdated if the leader still sends heartbeats.
    */
-  private boolean isRemovalByOwnLeader(PreVoteResponse response, long ownConfiguration) {
+  private boolean isSilentLeader(NodeId server) {
     NodeId leader = state.isMissing() ? state.admission.leader() : state.role.leader();
-    return response.removedAt() >= ownConfiguration
-        && response.from().equals(leader)
+    return server.equals(leader)
         && !state.contact.isHeardWithin(state.options.electionTimeout(), state.now);
   }
 }

@@ -12,8 +12,9 @@ import io.quorate.core.waits.WaitBackoff;
 import io.quorate.core.waits.WaitOffers;
 import io.quorate.core.waits.WaitVerdict;
 import io.quorate.message.AppendEntries;
-import io.quorate.message.extension.WaitMessage;
-import io.quorate.message.extension.WaitMessage.Signal;
+import io.quorate.message.CheckMessage.Wait;
+import io.quorate.message.CheckMessage.Wait.Signal;
+import io.quorate.message.CoreMessage.Replaced;
 import io.quorate.model.NodeId;
 import java.util.List;
 import java.util.Set;
@@ -104,7 +105,8 @@ final class WaitCheck {
   void onFormerLeader(NodeId former) {
     if (term == state.currentTerm && state.now - announcedAt >= limits.slow() && serves()) {
       announcedAt = state.now;
-      send(former, Signal.REPLACED, state.now);
+      state.outbox.add(
+          new Effect.SendCheck(new Replaced(state.logId, state.self, former, state.currentTerm)));
     }
   }
 
@@ -189,8 +191,9 @@ final class WaitCheck {
   }
 
   /** Handles a message of the current term. */
-  void onMessage(NodeId from, WaitMessage message) {
-    Signal type = message.type();
+  void onMessage(Wait message) {
+    NodeId from = message.from();
+    Signal type = message.signal();
     if (from.equals(leaderToFollow())) {
       meter.onLeaderAnswered(message.askedAt());
     }
@@ -210,8 +213,8 @@ final class WaitCheck {
     }
   }
 
-  private Signal answer(WaitMessage question) {
-    if (question.type() == Signal.CHALLENGE
+  private Signal answer(Wait question) {
+    if (question.signal() == Signal.CHALLENGE
         && wantsElection()
         && question.lastIndex() >= state.log.lastIndex()) {
       endQuestion();
@@ -226,7 +229,7 @@ final class WaitCheck {
     return state.role.leader() != null && meter.calmFor() >= limits.prompt();
   }
 
-  private void onChallenge(NodeId challenger, WaitMessage challenge) {
+  private void onChallenge(NodeId challenger, Wait challenge) {
     verdict.onChallenge(state.now);
     if (meter.isLeaderDegraded()) {
       takeStance(); // A quiescent follower has had no flush since its server found that out.
@@ -291,8 +294,7 @@ final class WaitCheck {
   }
 
   private void send(NodeId to, Signal type, long time) {
-    WaitMessage content = new WaitMessage(type, time, state.log.lastIndex());
-    state.outbox.add(
-        new Effect.SendCheck(content.toMessage(state.logId, state.self, to, state.currentTerm)));
+    state.outbox.add(new Effect.SendCheck(new Wait(
+        state.logId, state.self, to, state.currentTerm, type, time, state.log.lastIndex())));
   }
 }

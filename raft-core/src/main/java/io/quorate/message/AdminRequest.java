@@ -9,16 +9,21 @@ import io.quorate.model.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request of an operator on another server for the leader. The core does not handle this message:
- * the leader's driver gives the operation to its core. The sender retries the request until it
- * knows the outcome.
+ * A request of an operator on another server for the leader. The sender retries the request until
+ * it knows the outcome.
  *
- * @param request random number of the request, so that the leader recognises a retry. A negative
- *     number asks the leader to make a membership change without its checks.
+ * @param request random number of the request, so that the leader recognises a retry.
+ * @param insists whether the leader should make a membership change without its checks
  */
 public record AdminRequest(
-    LogId log, NodeId from, NodeId to, long term, long request, Operation operation)
-    implements Message {
+    LogId log,
+    NodeId from,
+    NodeId to,
+    long term,
+    long request,
+    boolean insists,
+    Operation operation)
+    implements ForwardingMessage {
 
   /** Task for the leader. */
   public sealed interface Operation {

@@ -10,11 +10,11 @@ import java.util.regex.Pattern;
 /**
  * The answer to an {@link AdminRequest}.
  *
- * @param request number of the request, or 0 for the reason why the leader refuses commands
+ * @param request number of the request
  */
 public record AdminResponse(
     LogId log, NodeId from, NodeId to, long term, long request, Outcome outcome)
-    implements Message {
+    implements ForwardingMessage {
   private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
   private static final int MAX_TEXT = 2_000;
 
@@ -57,7 +57,7 @@ public record AdminResponse(
   }
 
   /** Returns a text that is safe in a log and not too long. */
-  private static String printable(String text) {
+  static String printable(String text) {
     String part = text.length() <= MAX_TEXT ? text : text.substring(0, MAX_TEXT);
     return UNPRINTABLE.matcher(part).replaceAll("?");
   }

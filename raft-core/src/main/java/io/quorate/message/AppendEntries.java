@@ -34,7 +34,7 @@ public record AppendEntries(
     long leaderCommit,
     long round,
     boolean silence)
-    implements Message {
+    implements CoreMessage {
 
   public AppendEntries {
     entries = List.copyOf(entries);

@@ -24,7 +24,7 @@ public record AppendEntriesResponse(
     Result result,
     long diskId,
     FollowerReport report)
-    implements Message {
+    implements CoreMessage {
 
   /** The result of an {@link AppendEntries}. */
   public sealed interface Result permits Accepted, Refused {}

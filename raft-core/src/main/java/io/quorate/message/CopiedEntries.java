@@ -16,7 +16,7 @@ import java.util.List;
  */
 public record CopiedEntries(
     LogId log, NodeId from, NodeId to, long term, EntryId previous, List<LogEntry> entries)
-    implements Message {
+    implements CoreMessage {
 
   public CopiedEntries {
     entries = List.copyOf(entries);

@@ -12,7 +12,7 @@ import io.quorate.model.NodeId;
  * @param known last committed entry that the learner has
  */
 public record CopyEntries(LogId log, NodeId from, NodeId to, long term, EntryId known)
-    implements Message {
+    implements CoreMessage {
 
   @Override
   public String toString() {

@@ -16,7 +16,7 @@ import io.quorate.model.SnapshotMetadata;
  */
 public record InstallSnapshot(
     LogId log, NodeId from, NodeId to, long term, long session, SnapshotMetadata snapshot)
-    implements Message {
+    implements CoreMessage {
 
   @Override
   public String toString() {

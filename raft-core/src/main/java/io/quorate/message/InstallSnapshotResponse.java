@@ -14,7 +14,7 @@ import io.quorate.model.NodeId;
  */
 public record InstallSnapshotResponse(
     LogId log, NodeId from, NodeId to, long term, long session, long matchIndex, long diskId)
-    implements Message {
+    implements CoreMessage {
 
   @Override
   public String toString() {

@@ -11,31 +11,11 @@ import io.quorate.model.NodeId;
  * <p>Messages may be lost, delayed, duplicated and reordered. A transport must never change a
  * message or deliver it to another server. {@link MessageCodec} converts every message to bytes.
  *
- * <p>The list of types is complete: a new kind of message is an {@link ExtensionMessage}.
+ * <p>The types of messages are no API, and change between releases. So a transport treats them all
+ * alike.
  */
 public sealed interface Message
-    permits PreVote,
-        PreVoteResponse,
-        RequestVote,
-        RequestVoteResponse,
-        AppendEntries,
-        AppendEntriesResponse,
-        InstallSnapshot,
-        InstallSnapshotResponse,
-        SnapshotChunk,
-        SnapshotChunkResponse,
-        TimeoutNow,
-        ReadIndex,
-        ReadIndexResponse,
-        CopyEntries,
-        CopiedEntries,
-        Propose,
-        ProposeResponse,
-        SeedReport,
-        AdminRequest,
-        AdminResponse,
-        ServerHeartbeat,
-        ExtensionMessage {
+    permits CoreMessage, ForwardingMessage, SnapshotChunk, SnapshotChunkResponse, ServerMessage {
   /**
    * Largest term, index or other count in a message. The core adds to these numbers, and the sums
    * must fit into a long. So a transport drops messages with larger numbers.
@@ -63,8 +43,8 @@ public sealed interface Message
   NodeId to();
 
   /**
-   * Returns the current term of the sender. A {@link PreVote} and a granted {@link PreVoteResponse}
-   * contain the term of the next election instead, which the sender has not entered yet.
+   * Returns the current term of the sender. A pre-vote and its grant contain the term of the next
+   * election instead, which the sender has not entered yet.
    */
   long term();
 

@@ -13,24 +13,19 @@ import io.quorate.model.Bytes;
  * receiver.receive(MessageCodec.decode(Bytes.wrap(received)));
  * }</pre>
  *
- * <p>Every later release reads these bytes, and writes bytes that this release reads. They contain
- * neither their own size nor a checksum, and they do not prove who has sent them. So the transport
- * must frame them, limit their size, protect them from damage, and compare {@link Message#from}
- * with the server at the other end.
+ * <p>The last and the next release read these bytes, and write bytes that this release reads. They
+ * contain neither their own size nor a checksum, and they do not prove who has sent them. So the
+ * transport must frame them, limit their size, protect them from damage, and compare
+ * {@link Message#from} with the server at the other end.
  *
  * <p>Any thread may call these methods.
  */
 public final class MessageCodec {
   private MessageCodec() {}
 
-  /**
-   * Returns a message as bytes.
-   *
-   * @throws IllegalArgumentException if the message is an {@link InstallSnapshot}. A server never
-   *     gives one to its transport, but sends {@link SnapshotChunk}s.
-   */
+  /** Returns the bytes of a message that a server has given to its transport. */
   public static Bytes encode(Message message) {
-    return MessageEncoder.encode(message);
+    return Preview10.encodeForBoth(message);
   }
 
   /**
@@ -41,6 +36,6 @@ public final class MessageCodec {
    *     should log the reason and drop the bytes.
    */
   public static Message decode(Bytes bytes) {
-    return MessageDecoder.decode(bytes);
+    return Preview10.decode(bytes);
   }
 }

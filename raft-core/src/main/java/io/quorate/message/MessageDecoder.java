@@ -4,7 +4,25 @@ package io.quorate.message;
 import io.quorate.message.AppendEntriesResponse.Accepted;
 import io.quorate.message.AppendEntriesResponse.Refused;
 import io.quorate.message.AppendEntriesResponse.Result;
+import io.quorate.message.CheckMessage.BacklogRequest;
+import io.quorate.message.CheckMessage.BacklogResponse;
+import io.quorate.message.CheckMessage.CommitDelay;
+import io.quorate.message.CheckMessage.DigestReport;
+import io.quorate.message.CheckMessage.DigestVerdict;
+import io.quorate.message.CheckMessage.Wait;
+import io.quorate.message.CoreMessage.Call;
+import io.quorate.message.CoreMessage.Removed;
+import io.quorate.message.CoreMessage.Replaced;
+import io.quorate.message.CoreMessage.WakeUp;
+import io.quorate.message.ForwardingMessage.Overloaded;
+import io.quorate.message.MessageEncoder.Place;
 import io.quorate.message.ServerHeartbeat.Change;
+import io.quorate.message.ServerMessage.GroupDataRequest;
+import io.quorate.message.ServerMessage.GroupDataResponse;
+import io.quorate.message.ServerMessage.Ping;
+import io.quorate.message.ServerMessage.PingResponse;
+import io.quorate.message.ServerMessage.StatusRequest;
+import io.quorate.message.ServerMessage.StatusResponse;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;
@@ -17,87 +35,140 @@ import io.quorate.model.NodeId;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.model.StateDigest;
 import io.quorate.model.internal.CommandOutcome;
-import io.quorate.wire.Envelope;
 import io.quorate.wire.WireReader;
 import java.util.List;
 
 /**
- * Reads what {@link MessageEncoder} has written. The core relies on the checks of this class,
- * because it stops the server if it cannot handle a message.
+ * Reads what {@link MessageEncoder} has written, or throws an {@link IllegalArgumentException}. The
+ * core relies on the checks of this class, because it stops the server if it cannot handle a
+ * message.
  */
-final class MessageDecoder {
-  private static final String SUBJECT = "the message";
+public class MessageDecoder {
+  static final String SUBJECT = "the message";
 
-  private final WireReader in;
-  private final LogId log;
-  private final NodeId from;
-  private final NodeId to;
-  private final long term;
+  private static final MessageType[] TYPES = MessageType.values();
+  private static final Place[] PLACES = Place.values();
+  private static final ProposeResponse.Result[] RESULTS = ProposeResponse.Result.values();
+
+  final WireReader in;
+  final NodeId from;
+  final NodeId to;
+  LogId log = LogId.OF_SERVER;
+  long term;
 
   /** Index of the entry that was read last. */
   private long index;
 
-  private MessageDecoder(WireReader in) {
+  MessageDecoder(WireReader in, NodeId from, NodeId to) {
     this.in = in;
-    this.log = new LogId(new GroupId(in.getLong()), new Fork(in.getLong(), id()));
-    this.from = in.getNode();
-    this.to = in.getNode();
-    this.term = count();
+    this.from = from;
+    this.to = to;
   }
 
-  static Message decode(Bytes bytes) {
-    WireReader in = new WireReader(Envelope.open(bytes, SUBJECT).content(), SUBJECT);
+  /** Returns the message in the bytes of {@link MessageEncoder#encode}. */
+  public static Message decode(Bytes bytes) {
+    WireReader in = new WireReader(bytes, SUBJECT);
     int format = in.getByte();
     if (format != MessageEncoder.FORMAT) {
-      throw new IllegalArgumentException("the message has the format " + format
-          + ", but this release reads only " + MessageEncoder.FORMAT
+      throw new IllegalArgumentException("the message has the unknown format " + format
           + ": it is damaged, or MessageCodec has not written it");
     }
-    Message message = new MessageDecoder(in).content();
-    in.end();
+    NodeId from = in.getNode();
+    NodeId to = in.getNode();
+    return read(in.getRest(), from, to);
+  }
+
+  /** Returns the message in the bytes of {@link MessageEncoder#write}. */
+  public static Message read(Bytes bytes, NodeId from, NodeId to) {
+    MessageDecoder decoder = new MessageDecoder(new WireReader(bytes, SUBJECT), from, to);
+    Message message = decoder.content(decoder.head());
+    decoder.in.end();
     return message;
   }
 
-  private Message content() {
-    return switch (MessageType.ofCode(in.getByte())) {
+  private MessageType head() {
+    MessageType type = constant(TYPES);
+    Place place = constant(PLACES);
+    if (place != Place.SERVER) {
+      log = place == Place.FIRST_GROUP
+          ? LogId.FIRST
+          : new LogId(group(), place == Place.FORK ? new Fork(in.getLong(), id()) : Fork.NONE);
+      term = count();
+    }
+    return type;
+  }
+
+  final Message content(MessageType type) {
+    return switch (type) {
       case PRE_VOTE -> new PreVote(log, from, to, term, id());
       case PRE_VOTE_RESPONSE ->
         new PreVoteResponse(log, from, to, term, in.getBoolean(), in.getLong(), count(), count());
       case REQUEST_VOTE -> new RequestVote(log, from, to, term, id(), in.getBoolean());
       case REQUEST_VOTE_RESPONSE ->
         new RequestVoteResponse(log, from, to, term, in.getBoolean(), in.getLong(), count());
-      case APPEND_ENTRIES -> appendEntries();
-      case APPEND_ENTRIES_RESPONSE -> appendEntriesResponse();
+      case APPEND_ENTRIES ->
+        new AppendEntries(
+            log, from, to, term, count(), previous(), entries(), count(), count(), in.getBoolean());
+      case APPEND_ENTRIES_RESPONSE -> acknowledgement();
       case INSTALL_SNAPSHOT_RESPONSE ->
         new InstallSnapshotResponse(log, from, to, term, count(), count(), in.getLong());
-      case SNAPSHOT_CHUNK -> snapshotChunk();
+      case SNAPSHOT_CHUNK -> chunk();
       case SNAPSHOT_CHUNK_RESPONSE ->
-        new SnapshotChunkResponse(log, from, to, term, count(), id(), in.getInt(), countOrNone());
+        new SnapshotChunkResponse(log, from, to, term, count(), id(), in.getInt(), atLeast(-1));
       case TIMEOUT_NOW -> new TimeoutNow(log, from, to, term);
-      case READ_INDEX -> new ReadIndex(log, from, to, term, count());
-      case READ_INDEX_RESPONSE ->
-        new ReadIndexResponse(log, from, to, term, count(), countOrNone());
+      case READ_INDEX -> new ReadIndex(log, from, to, term, atLeast(1), in.getLong());
+      case READ_INDEX_RESPONSE -> new ReadIndexResponse(log, from, to, term, count(), atLeast(-1));
       case COPY_ENTRIES -> new CopyEntries(log, from, to, term, id());
       case COPIED_ENTRIES -> new CopiedEntries(log, from, to, term, previous(), entries());
-      case PROPOSE -> new Propose(log, from, to, term, count(), kind(), in.getList(in::getSized));
-      case PROPOSE_RESPONSE ->
-        new ProposeResponse(
-            log, from, to, term, count(), ProposeResponse.Result.valueOf(in.getText()));
+      case PROPOSE -> commands(count(), in.getBoolean());
+      case PROPOSE_RESPONSE -> new ProposeResponse(log, from, to, term, count(), constant(RESULTS));
       case SEED_REPORT ->
         new SeedReport(log, from, to, in.getLong(), configuration(), in.getBoolean());
       case ADMIN_REQUEST ->
         new AdminRequest(
-            log, from, to, term, in.getLong(), AdminFormat.readOperation(in.getRest()));
+            log,
+            from,
+            to,
+            term,
+            in.getLong(),
+            in.getBoolean(),
+            AdminFormat.readOperation(in.getRest()));
       case ADMIN_RESPONSE ->
         new AdminResponse(log, from, to, term, in.getLong(), AdminFormat.readOutcome(in.getRest()));
-      case SERVER_HEARTBEAT -> serverHeartbeat();
-      case EXTENSION -> new ExtensionMessage(log, from, to, term, in.getInt(), in.getSized());
+      case SERVER_HEARTBEAT ->
+        new ServerHeartbeat(
+            from,
+            to,
+            in.getLong(),
+            changes(),
+            count(),
+            count(),
+            anyCount(),
+            count(),
+            in.getBoolean());
+      case CALL -> new Call(log, from, to, term);
+      case WAKE_UP -> new WakeUp(log, from, to, term, in.getLong());
+      case REMOVED -> new Removed(log, from, to, term, in.getLong(), count());
+      case REPLACED -> new Replaced(log, from, to, term);
+      case OVERLOADED -> new Overloaded(log, from, to, term, in.getText());
+      case DIGEST_REPORT ->
+        new DigestReport(log, from, to, term, ruling(), digest(), in.getBoolean());
+      case DIGEST_VERDICT ->
+        new DigestVerdict(log, from, to, term, ruling(), count(), in.getBoolean(), in.getBoolean());
+      case BACKLOG_REQUEST -> new BacklogRequest(log, from, to, term);
+      case BACKLOG_RESPONSE ->
+        new BacklogResponse(
+            log, from, to, term, new BacklogResponse.Backlogs(in.getLong(), in.getLong()));
+      case COMMIT_DELAY -> new CommitDelay(log, from, to, term, count());
+      case WAIT ->
+        new Wait(log, from, to, term, constant(Wait.Signal.values()), in.getLong(), count());
+      case PING -> new Ping(from, to, in.getLong(), in.getInt());
+      case PING_RESPONSE -> new PingResponse(from, to, in.getLong(), in.getInt());
+      case STATUS_REQUEST -> new StatusRequest(from, to, in.getLong(), in.getSized());
+      case STATUS_RESPONSE -> new StatusResponse(from, to, in.getLong(), in.getSized());
+      case GROUP_DATA_REQUEST -> new GroupDataRequest(from, to, in.getList(this::group));
+      case GROUP_DATA_RESPONSE -> new GroupDataResponse(from, to, groupStates());
     };
-  }
-
-  private Message appendEntries() {
-    return new AppendEntries(
-        log, from, to, term, count(), previous(), entries(), count(), count(), in.getBoolean());
   }
 
   /** Reads the entry that the following entries continue. */
@@ -110,7 +181,7 @@ final class MessageDecoder {
   private List<LogEntry> entries() {
     return in.getList(() -> {
       index++;
-      LogEntry entry = new LogEntry(index, count(), count(), kind(), in.getSized());
+      LogEntry entry = new LogEntry(index, count(), within(0, in.getLong()), kind(), in.getSized());
       // The core reads these payloads as soon as the entries are in its log.
       if (entry.kind() == EntryKind.CONFIGURATION) {
         ClusterConfiguration.fromBytes(entry.payload());
@@ -121,7 +192,11 @@ final class MessageDecoder {
     });
   }
 
-  private Message appendEntriesResponse() {
+  final Propose commands(long request, boolean chained) {
+    return new Propose(log, from, to, term, request, chained, kind(), in.getList(in::getSized));
+  }
+
+  private Message acknowledgement() {
     long session = count();
     long round = count();
     Result result = in.getBoolean() ? new Accepted(count()) : new Refused(id(), id());
@@ -137,11 +212,11 @@ final class MessageDecoder {
         in.getBoolean(),
         in.getBoolean(),
         count(),
-        new StateDigest(count(), in.getLong()));
+        digest());
     return new AppendEntriesResponse(log, from, to, term, session, round, result, diskId, report);
   }
 
-  private Message snapshotChunk() {
+  private Message chunk() {
     long session = count();
     SnapshotMetadata snapshot =
         new SnapshotMetadata(id(), configuration(), count(), in.getList(this::count), count());
@@ -154,14 +229,25 @@ final class MessageDecoder {
         install, count(), in.getInt(), count(), in.getSized(), in.getBoolean());
   }
 
-  private Message serverHeartbeat() {
-    long life = in.getLong();
-    List<Change> changes = in.getList(() -> new Change(new GroupId(in.getLong()), in.getBoolean()));
-    return new ServerHeartbeat(from, to, life, changes, count(), count(), in.getLong(), count());
+  final List<Change> changes() {
+    return in.getList(() -> new Change(group(), in.getBoolean()));
+  }
+
+  final List<GroupDataResponse.Group> groupStates() {
+    GroupDataResponse.State[] states = GroupDataResponse.State.values();
+    return in.getList(() -> new GroupDataResponse.Group(group(), constant(states)));
   }
 
   private ClusterConfiguration configuration() {
     return ClusterConfiguration.fromBytes(in.getSized());
+  }
+
+  private Ruling ruling() {
+    return new Ruling(digest(), constant(Ruling.Blame.values()));
+  }
+
+  private StateDigest digest() {
+    return new StateDigest(count(), in.getLong());
   }
 
   private EntryKind kind() {
@@ -172,16 +258,32 @@ final class MessageDecoder {
     return new EntryId(count(), count());
   }
 
-  private long count() {
+  private GroupId group() {
+    return new GroupId(anyCount());
+  }
+
+  private <E extends Enum<E>> E constant(E[] constants) {
+    int code = in.getByte();
+    if (code >= constants.length) {
+      throw new IllegalArgumentException("the message contains the unknown "
+          + constants[0].getDeclaringClass().getSimpleName() + " " + code);
+    }
+    return constants[code];
+  }
+
+  long anyCount() {
+    return in.getVarLong() - 1;
+  }
+
+  final long count() {
     return atLeast(0);
   }
 
-  private long countOrNone() {
-    return atLeast(-1);
+  private long atLeast(long least) {
+    return within(least, anyCount());
   }
 
-  private long atLeast(long least) {
-    long value = in.getLong();
+  static long within(long least, long value) {
     if (value < least || value > Message.MAX_COUNT) {
       throw new IllegalArgumentException("the message contains the term, index or count " + value
           + ", which must be " + least + " to " + Message.MAX_COUNT);

@@ -13,7 +13,7 @@ import io.quorate.model.NodeId;
  * @param last last entry of the sender's log
  */
 public record PreVote(LogId log, NodeId from, NodeId to, long term, EntryId last)
-    implements Message {
+    implements CoreMessage {
 
   @Override
   public String toString() {

@@ -25,7 +25,7 @@ public record PreVoteResponse(
     long diskId,
     long removedAt,
     long unconfirmedNanos)
-    implements Message {
+    implements CoreMessage {
   /** Creates the answer of a server whose log is confirmed. */
   public PreVoteResponse(
       LogId log, NodeId from, NodeId to, long term, boolean granted, long diskId, long removedAt) {

@@ -8,11 +8,12 @@ import io.quorate.model.NodeId;
 import java.util.List;
 
 /**
- * Commands of another server for the leader. The core does not handle this message: the leader's
- * driver proposes the commands.
+ * Commands of another server for the leader.
  *
- * @param request number of this message, which the answer repeats. It rises with each message of a
- *     process. The upper half tells the process from earlier ones of the same server.
+ * @param request number of this message, which the answer repeats. It rises by one with each
+ *     message of a process. The upper bits tell the process from earlier ones of the same server.
+ * @param chained whether the leader may append the commands only if it has appended those of the
+ *     message with the number before
  * @param kind kind of the entries for these commands. Only commands with a session and openings of
  *     sessions are allowed, because a network may duplicate the message.
  * @param commands payloads of the entries
@@ -23,9 +24,12 @@ public record Propose(
     NodeId to,
     long term,
     long request,
+    boolean chained,
     EntryKind kind,
     List<Bytes> commands)
-    implements Message {
+    implements ForwardingMessage {
+  private static final int PROCESS_SHIFT = 24;
+
   public Propose {
     if (kind != EntryKind.SESSION_COMMAND && kind != EntryKind.OPEN_SESSION) {
       throw new IllegalArgumentException("another server cannot propose an entry of kind " + kind);
@@ -35,12 +39,12 @@ public record Propose(
 
   /** Returns a number below those of all messages of a process. */
   public static long firstRequest(int process) {
-    return (long) process << Integer.SIZE;
+    return (long) process << PROCESS_SHIFT;
   }
 
   /** Returns the number of the process that has sent this message. */
   public int process() {
-    return (int) (request >>> Integer.SIZE);
+    return (int) (request >>> PROCESS_SHIFT);
   }
 
   @Override

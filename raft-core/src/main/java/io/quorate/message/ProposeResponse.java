@@ -12,7 +12,8 @@ import io.quorate.model.NodeId;
  * @param result fate of all commands of the request
  */
 public record ProposeResponse(
-    LogId log, NodeId from, NodeId to, long term, long request, Result result) implements Message {
+    LogId log, NodeId from, NodeId to, long term, long request, Result result)
+    implements ForwardingMessage {
   /** Fate of the commands of another server. */
   public enum Result {
     /** The commands are in the log of the leader. */

@@ -12,7 +12,7 @@ import io.quorate.model.NodeId;
  *     the sender could not confirm that it leads
  */
 public record ReadIndexResponse(
-    LogId log, NodeId from, NodeId to, long term, long request, long index) implements Message {
+    LogId log, NodeId from, NodeId to, long term, long request, long index) implements CoreMessage {
 
   /** Returns whether the answer contains an index. */
   public boolean isGranted() {

@@ -14,7 +14,7 @@ import io.quorate.model.NodeId;
  */
 public record RequestVote(
     LogId log, NodeId from, NodeId to, long term, EntryId last, boolean transfer)
-    implements Message {
+    implements CoreMessage {
 
   @Override
   public String toString() {

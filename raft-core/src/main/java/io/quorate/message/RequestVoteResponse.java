@@ -14,7 +14,7 @@ import io.quorate.model.NodeId;
  */
 public record RequestVoteResponse(
     LogId log, NodeId from, NodeId to, long term, boolean granted, long diskId, long clockMillis)
-    implements Message {
+    implements CoreMessage {
 
   /** Creates the answer of a server that does not know its clock. */
   public RequestVoteResponse(

@@ -26,7 +26,7 @@ public record SeedReport(
     long diskId,
     ClusterConfiguration configuration,
     boolean isFormed)
-    implements Message {
+    implements CoreMessage {
 
   /** Returns 0, because this message belongs to no term. */
   @Override

@@ -2,7 +2,6 @@
 package io.quorate.message;
 
 import io.quorate.model.GroupId;
-import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
 import java.util.List;
 
@@ -20,6 +19,7 @@ import java.util.List;
  * @param spreadRequest random number of the newest request to spread the leaders over the servers,
  *     0 if there was none. Each server follows a request once and passes it on.
  * @param clockMillis wall clock of the sender, in milliseconds since 1970
+ * @param byPriority whether the request to spread the leaders respects the priorities
  */
 public record ServerHeartbeat(
     NodeId from,
@@ -29,8 +29,9 @@ public record ServerHeartbeat(
     long lastChange,
     long heardChange,
     long spreadRequest,
-    long clockMillis)
-    implements Message {
+    long clockMillis,
+    boolean byPriority)
+    implements ServerMessage {
   /**
    * The start or the end of a replica on the sender.
    *
@@ -45,16 +46,6 @@ public record ServerHeartbeat(
 
   public ServerHeartbeat {
     changes = List.copyOf(changes);
-  }
-
-  @Override
-  public LogId log() {
-    return LogId.OF_SERVER;
-  }
-
-  @Override
-  public long term() {
-    return 0;
   }
 
   @Override

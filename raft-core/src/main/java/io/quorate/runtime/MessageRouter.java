@@ -1,17 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime;
 
-import io.quorate.client.RelayedStatus;
 import io.quorate.core.api.Input;
-import io.quorate.message.ExtensionMessage;
+import io.quorate.message.CoreMessage;
+import io.quorate.message.ForwardingMessage;
 import io.quorate.message.Message;
 import io.quorate.message.SeedReport;
 import io.quorate.message.ServerHeartbeat;
-import io.quorate.message.extension.BacklogMessage;
-import io.quorate.message.extension.PatienceMessage;
-import io.quorate.message.extension.ReadQuestion;
-import io.quorate.message.extension.StateCheck;
-import io.quorate.message.extension.WaitMessage;
+import io.quorate.message.ServerMessage.GroupDataRequest;
+import io.quorate.message.ServerMessage.GroupDataResponse;
+import io.quorate.message.ServerMessage.Ping;
+import io.quorate.message.ServerMessage.PingResponse;
+import io.quorate.message.ServerMessage.StatusRequest;
+import io.quorate.message.ServerMessage.StatusResponse;
+import io.quorate.message.SnapshotChunk;
+import io.quorate.message.SnapshotChunkResponse;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterNumber;
 import io.quorate.model.GroupId;
@@ -28,8 +31,8 @@ import io.quorate.spi.ClientRole;
 import io.quorate.spi.Transport;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The receiver of a server's transport. It passes each message to the node of its group, or to the
@@ -68,9 +71,40 @@ final class MessageRouter implements Transport.Receiver {
 
   @Override
   public void receive(Message message) {
-    NodeInbox inbox = inboxFor(message);
-    if (inbox != null) {
-      inbox.receive(message);
+    // A message for another server shows that some transport is wrong. This server can ignore it.
+    if (!message.to().equals(self) || !pings.passes(message)) {
+      return;
+    }
+    switch (message) {
+      case SeedReport report -> {
+        waiting.onReport(report);
+        // Otherwise the transport speaks for a seed that has not started the group.
+        if (report.isFormed() || !report.configuration().isEmpty()) {
+          toNode(report, NodeInbox::toLoop);
+        }
+      }
+      case CoreMessage forCore -> toNode(forCore, NodeInbox::toLoop);
+      case ForwardingMessage forwarded -> toNode(forwarded, NodeInbox::toLoop);
+      case SnapshotChunk chunk -> toNode(chunk, NodeInbox::onChunk);
+      case SnapshotChunkResponse response -> toNode(response, NodeInbox::onChunkResponse);
+      case ServerHeartbeat heartbeat -> {
+        heartbeats.receive(heartbeat);
+        groupData.askAgain(); // It needs no timer, because only a running server can answer.
+      }
+      case Ping ping -> pings.onPing(ping);
+      case PingResponse response -> pings.onResponse(response);
+      case StatusRequest request -> clients.onStatusRequest(request);
+      case StatusResponse response -> clients.onStatusResponse(response);
+      case GroupDataRequest request -> groupData.onRequest(request);
+      case GroupDataResponse response -> waiting.onResponse(response);
+    }
+  }
+
+  /** A message of an unknown group may be late, and must not bring back a removed replica. */
+  private <M extends Message> void toNode(M message, BiConsumer<NodeInbox, M> delivery) {
+    NodeRuntime<?, ?> node = nodes.get(message.group());
+    if (node != null) {
+      delivery.accept(node.inbox(), message);
     }
   }
 
@@ -83,48 +117,6 @@ final class MessageRouter implements Transport.Receiver {
   public void threadOffered(Executor thread) {
     workers.borrow(thread);
     clients.collectOn(thread);
-  }
-
-  /**
-   * Returns the inbox of the message's group. Returns null if there is nothing more to do, because
-   * the message was about the whole server, or must be ignored.
-   */
-  private @Nullable NodeInbox inboxFor(Message message) {
-    if (!pings.passes(message)) {
-      return null;
-    }
-    if (message instanceof ServerHeartbeat heartbeat) {
-      heartbeats.receive(heartbeat);
-      groupData.askAgain(); // It needs no timer, because only a running server can answer.
-      return null;
-    }
-    if (message instanceof SeedReport report && report.to().equals(self)) {
-      waiting.onReport(report);
-      if (!report.isFormed() && report.configuration().isEmpty()) {
-        return null; // The transport speaks for a seed that has not started the group.
-      }
-    }
-    if (message instanceof ExtensionMessage extension && !isForCore(extension)) {
-      if (extension.to().equals(self) && RelayedStatus.isIn(extension)) {
-        clients.onRelayed(extension);
-      } else if (extension.to().equals(self) && GroupDataExchange.handles(extension)) {
-        groupData.receive(extension);
-      }
-      return null;
-    }
-    // A message for another server shows that some transport is wrong. This server can ignore it.
-    // A message of an unknown group may be late: it must not bring back a replica that was
-    // removed.
-    NodeRuntime<?, ?> node = nodes.get(message.group());
-    return node != null && message.to().equals(self) ? node.inbox() : null;
-  }
-
-  private static boolean isForCore(ExtensionMessage message) {
-    return ReadQuestion.isIn(message)
-        || StateCheck.isIn(message)
-        || BacklogMessage.isIn(message)
-        || WaitMessage.typeOf(message) != null
-        || PatienceMessage.isIn(message);
   }
 
   @Override

@@ -11,7 +11,6 @@ import io.quorate.runtime.backpressure.NodeMemory;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.snapshot.SnapshotTransfers;
 import io.quorate.runtime.worker.Workers;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Passes the received messages of one group to the workers that handle them. If too many bytes of
@@ -34,32 +33,24 @@ final class NodeInbox {
     this.urgent = parts.urgent;
   }
 
-  void receive(Message message) {
-    LoopTask task = taskOf(message);
-    if (task != null) {
-      loop.post(task);
+  void onChunk(SnapshotChunk chunk) {
+    if (memory.chunks.take(chunk.bytes().size())) {
+      streams.post(new SnapshotTransfers.Arrived(chunk));
     }
   }
 
-  /** Returns the task of the loop, or null if the loop does not get this message. */
-  private @Nullable LoopTask taskOf(Message message) {
-    if (message instanceof SnapshotChunk chunk) {
-      if (memory.chunks.take(chunk.bytes().size())) {
-        streams.post(new SnapshotTransfers.Arrived(chunk));
-      }
-      return null;
-    }
-    if (message instanceof SnapshotChunkResponse response) {
-      streams.post(new SnapshotTransfers.Answered(response));
-      return null;
-    }
+  void onChunkResponse(SnapshotChunkResponse response) {
+    streams.post(new SnapshotTransfers.Answered(response));
+  }
+
+  void toLoop(Message message) {
     long weight = message.weight();
     if (weight == 0 || memory.reserveMessage(weight)) {
-      return new Arrived(message, memory.messages);
+      loop.post(new Arrived(message, memory.messages));
+    } else if (message instanceof Propose propose
+        && urgent.isUrgentMessage(propose)
+        && memory.urgentMessages.take(weight)) {
+      loop.post(new Arrived(message, memory.urgentMessages));
     }
-    boolean isUrgent = message instanceof Propose propose && urgent.isUrgentMessage(propose);
-    return isUrgent && memory.urgentMessages.take(weight)
-        ? new Arrived(message, memory.urgentMessages)
-        : null;
   }
 }

@@ -7,10 +7,9 @@ import io.quorate.core.api.Input;
 import io.quorate.core.api.Proposal;
 import io.quorate.core.api.ReadRequest;
 import io.quorate.core.api.Refusal;
-import io.quorate.core.api.WireSentinels;
 import io.quorate.message.AdminRequest;
 import io.quorate.message.AdminResponse;
-import io.quorate.message.ExtensionMessage;
+import io.quorate.message.ForwardingMessage.Overloaded;
 import io.quorate.message.Message;
 import io.quorate.message.PreVoteResponse;
 import io.quorate.message.Propose;
@@ -129,25 +128,16 @@ final class TaskHandler<C, R> {
         driver.step(now, input);
       }
     } else if (message instanceof AdminResponse answer) {
-      takeAnswer(answer, now);
+      parts.admin.onAnswer(answer, now);
+    } else if (message instanceof Overloaded news) {
+      parts.refused.onLeaderOverloaded(news.term(), news.reason());
     } else if (message instanceof PreVoteResponse answer) {
       if (parts.permit.mayCount(answer, parts.core, now)) {
         driver.step(now, new Input.Received(message));
       }
     } else {
-      if (message instanceof ExtensionMessage extension) {
-        parts.service.onMessage(extension, now);
-      }
+      parts.service.onMessage(message, now);
       driver.step(now, new Input.Received(message));
-    }
-  }
-
-  private void takeAnswer(AdminResponse answer, long now) {
-    String overload = WireSentinels.overloadReason(answer);
-    if (overload != null) {
-      parts.refused.onLeaderOverloaded(answer.term(), overload);
-    } else {
-      parts.admin.onAnswer(answer, now);
     }
   }
 

@@ -10,8 +10,8 @@ import java.io.IOException;
  * {@link Channel}, and pass the result of {@link #of} to the builder of a node or a server.
  *
  * <p>The transport encodes each message as one packet with a checksum, and keeps clusters apart by
- * their secrets. It has no connections, so it survives lost packets and restarts. Every later
- * release understands its packets.
+ * their secrets. It has no connections, so it survives lost packets and restarts. The last and the
+ * next release understand its packets.
  *
  * <p>All servers of a cluster must use this transport. {@code RaftClient}, and with it the tool and
  * the cluster page, need the Netty transport.

@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 
 /**
  * {@link Fields} in front of content whose layout is fixed for ever: a request, an answer, an
- * operation, an outcome or an encoded message.
+ * operation or an outcome.
  *
  * <pre>
  *   plain form     content

@@ -56,6 +56,18 @@ public final class WireReader {
     return getNumber(Long.BYTES);
   }
 
+  public long getVarLong() {
+    long value = 0;
+    for (int shift = 0; shift < Long.SIZE; shift += 7) {
+      int part = getByte();
+      value |= (part & 0x7FL) << shift;
+      if (part < 0x80) {
+        return value;
+      }
+    }
+    throw new IllegalArgumentException(subject + " contains a number of more than 64 bits");
+  }
+
   public String getText() {
     int size = (int) peekNumber(Short.BYTES);
     byte[] text = take(Short.BYTES + size).toByteArray();

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Writes values one after the other, as {@link WireReader} reads them. Numbers are big-endian. */
-public final class WireWriter {
+public sealed class WireWriter {
   private ByteBuffer buffer;
 
   /** Creates a writer for a few bytes. */
@@ -24,6 +24,11 @@ public final class WireWriter {
   /** Creates a writer that takes this number of bytes before it has to grow. */
   public WireWriter(int expectedBytes) {
     buffer = ByteBuffer.allocate(expectedBytes);
+  }
+
+  /** Creates a writer into a buffer, which must have room. */
+  public WireWriter(ByteBuffer target) {
+    buffer = target;
   }
 
   public WireWriter putByte(int value) {
@@ -43,6 +48,14 @@ public final class WireWriter {
   public WireWriter putLong(long value) {
     room(Long.BYTES).putLong(value);
     return this;
+  }
+
+  /** Writes an unsigned number in groups of seven bits, as protobuf does. */
+  public WireWriter putVarLong(long value) {
+    for (; (value & ~0x7FL) != 0; value >>>= 7) {
+      putByte((int) value | 0x80);
+    }
+    return putByte((int) value);
   }
 
   /**
@@ -99,5 +112,45 @@ public final class WireWriter {
       buffer = ByteBuffer.allocate(Math.max(needed, 2 * buffer.capacity())).put(buffer.flip());
     }
     return buffer;
+  }
+
+  /** A writer that only counts the bytes, so that a buffer can get the exact size. */
+  public static final class Counter extends WireWriter {
+    private static final ByteBuffer NO_BUFFER = ByteBuffer.allocate(0);
+
+    private long size;
+
+    public Counter() {
+      super(NO_BUFFER);
+    }
+
+    public long size() {
+      return size;
+    }
+
+    @Override
+    public WireWriter putByte(int value) {
+      return add(1);
+    }
+
+    @Override
+    public WireWriter putInt(int value) {
+      return add(Integer.BYTES);
+    }
+
+    @Override
+    public WireWriter putLong(long value) {
+      return add(Long.BYTES);
+    }
+
+    @Override
+    public WireWriter putRest(Bytes bytes) {
+      return add(bytes.size());
+    }
+
+    private WireWriter add(int bytes) {
+      size += bytes;
+      return this;
+    }
   }
 }

@@ -17,13 +17,13 @@ import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
 import io.quorate.core.api.Proposal;
 import io.quorate.message.AppendEntries;
+import io.quorate.message.CheckMessage.BacklogRequest;
+import io.quorate.message.CheckMessage.BacklogResponse;
+import io.quorate.message.CheckMessage.BacklogResponse.Backlogs;
 import io.quorate.message.FollowerReport;
 import io.quorate.message.InstallSnapshot;
 import io.quorate.message.RequestVoteResponse;
 import io.quorate.message.TimeoutNow;
-import io.quorate.message.extension.BacklogMessage;
-import io.quorate.message.extension.BacklogMessage.Answer;
-import io.quorate.message.extension.BacklogMessage.Question;
 import io.quorate.model.Announcement;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
@@ -117,14 +117,22 @@ class BacklogCheckTest {
     apply(10, T);
   }
 
-  private void tell(BacklogMessage content) {
-    server.receive(content.toMessage(LogId.FIRST, B, A, server.core.status().term()));
+  private void ask() {
+    server.receive(new BacklogRequest(LogId.FIRST, B, A, server.core.term()));
     effects.addAll(server.flush());
   }
 
-  private List<BacklogMessage> messages() {
+  private void tell(Backlogs backlogs) {
+    server.receive(new BacklogResponse(LogId.FIRST, B, A, server.core.term(), backlogs));
+    effects.addAll(server.flush());
+  }
+
+  /** Returns the requests, and the backlogs in the responses. */
+  private List<Object> messages() {
     return only(Effect.SendCheck.class, effects).stream()
-        .map(check -> BacklogMessage.of(check.message()))
+        .map(check -> check.message() instanceof BacklogResponse response
+            ? response.backlogs()
+            : (Object) check.message())
         .toList();
   }
 
@@ -149,7 +157,7 @@ class BacklogCheckTest {
     apply(10, T);
 
     assertThat(server.core.backlog()).isEqualTo(new Backlog(980, 98 * T, false, false));
-    assertThat(messages()).containsExactly(new Question());
+    assertThat(messages()).containsExactly(new BacklogRequest(LogId.FIRST, A, B, 1));
     server.step(new Input.Failed("broken"));
     assertThat(server.core.backlog()).isNull();
   }
@@ -172,7 +180,7 @@ class BacklogCheckTest {
   void ends() {
     follow();
     crawl();
-    tell(new Answer(0, 0));
+    tell(new Backlogs(0, 0));
     apply(900, T);
     assertThat(server.core.backlog()).isEqualTo(new Backlog(80, 8 * T, true, false));
     apply(31, T / 10);
@@ -183,15 +191,15 @@ class BacklogCheckTest {
   @DisplayName("a follower lags from a quarter of its backlog on a majority, to half on all")
   void lags() {
     follow();
-    tell(new Answer(0, 0));
+    tell(new Backlogs(0, 0));
     crawl();
-    tell(new Answer(246, 0));
+    tell(new Backlogs(246, 0));
     assertThat(isLagging()).isFalse();
-    tell(new Answer(245, 0));
+    tell(new Backlogs(245, 0));
     assertThat(isLagging()).isTrue();
-    tell(new Answer(980, 490));
+    tell(new Backlogs(980, 490));
     assertThat(isLagging()).isTrue();
-    tell(new Answer(980, 491));
+    tell(new Backlogs(980, 491));
     assertThat(isLagging()).isFalse();
   }
 
@@ -200,7 +208,7 @@ class BacklogCheckTest {
   void campaignsLast() {
     follow();
     crawl();
-    tell(new Answer(0, 0));
+    tell(new Backlogs(0, 0));
     server.step(new Input.ForgetLeader(B));
     server.step(new Input.ElectionTimeout());
     server.settle();
@@ -233,8 +241,8 @@ class BacklogCheckTest {
     report(C, 0);
     lead();
     apply(500, T);
-    tell(new Question());
-    assertThat(messages()).containsExactly(new Answer(100, 100));
+    ask();
+    assertThat(messages()).containsExactly(new Backlogs(100, 100));
 
     CoreOptions options = Server.options().with(changed -> {
       changed.witness = true;
@@ -253,7 +261,7 @@ class BacklogCheckTest {
     follow();
     server.step(new Input.ForgetLeader(B));
     crawl();
-    tell(new Question());
+    ask();
     assertThat(server.core.backlog()).isNotNull();
     assertThat(messages()).isEmpty();
   }
@@ -264,14 +272,14 @@ class BacklogCheckTest {
     report(B, 900);
     reports.put(C, new FollowerReport(LAST, 0, true, 0, 0));
     lead();
-    tell(new Question());
+    ask();
     assertThat(messages()).isEmpty();
     apply(500, T);
-    tell(new Question());
+    ask();
     server.now += T;
-    tell(new Question());
+    ask();
 
-    assertThat(messages()).containsExactly(new Answer(500, 100), new Answer(LAST, 500));
+    assertThat(messages()).containsExactly(new Backlogs(500, 100), new Backlogs(LAST, 500));
   }
 
   @Test
@@ -280,15 +288,15 @@ class BacklogCheckTest {
     report(B, 900);
     lead();
     apply(500, T);
-    tell(new Question());
-    assertThat(messages()).containsExactly(new Answer(500, 100));
+    ask();
+    assertThat(messages()).containsExactly(new Backlogs(500, 100));
 
     server.outvote();
     answer();
     server.flush();
     effects.clear();
-    tell(new Question());
-    assertThat(messages()).containsExactly(new Answer(LAST, 100));
+    ask();
+    assertThat(messages()).containsExactly(new Backlogs(LAST, 100));
   }
 
   @Test
@@ -296,7 +304,7 @@ class BacklogCheckTest {
   void newLeader() {
     follow();
     crawl();
-    tell(new Answer(0, 0));
+    tell(new Backlogs(0, 0));
     server.becomeLeader();
     apply(0, T - 1);
     assertThat(isLagging()).isTrue();
@@ -319,7 +327,7 @@ class BacklogCheckTest {
       server.pass(T / 10);
       server.flush();
     }
-    tell(new Question());
+    ask();
     server.pass(T / 10);
     assertThat(sent(server.flush()))
         .isNotEmpty()
@@ -414,7 +422,7 @@ class BacklogCheckTest {
   void earlierTerm(boolean isLagging) {
     follow();
     crawl();
-    tell(isLagging ? new Answer(0, 0) : new Answer(980, 980));
+    tell(isLagging ? new Backlogs(0, 0) : new Backlogs(980, 980));
     server.becomeLeader();
     forwardFromB();
     report(B, 20);
@@ -509,7 +517,7 @@ class BacklogCheckTest {
     for (int i = 0; i < 3; i++) {
       turn(1, 4 * T);
     }
-    tell(new Answer(0, 0));
+    tell(new Backlogs(0, 0));
     assertThat(isLagging()).isEqualTo(turns > 3);
   }
 

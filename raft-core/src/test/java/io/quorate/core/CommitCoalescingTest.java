@@ -15,9 +15,9 @@ import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
 import io.quorate.core.api.TransferRequest;
 import io.quorate.message.AppendEntries;
+import io.quorate.message.CheckMessage.CommitDelay;
 import io.quorate.message.CopyEntries;
 import io.quorate.message.Message;
-import io.quorate.message.extension.PatienceMessage;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryId;
 import io.quorate.model.LogId;
@@ -68,7 +68,7 @@ class CommitCoalescingTest {
 
   private void consent(NodeId follower, long delay) {
     long term = server.core.status().term();
-    server.receive(new PatienceMessage(delay).toMessage(LogId.FIRST, follower, A, term));
+    server.receive(new CommitDelay(LogId.FIRST, follower, A, term, delay));
   }
 
   /** Returns the receivers of the notices that are due after this time, without heartbeats. */
@@ -89,7 +89,7 @@ class CommitCoalescingTest {
 
   private List<Long> consents() {
     return only(Effect.SendCheck.class, server.settle()).stream()
-        .map(check -> PatienceMessage.of(check.message()).delayNanos())
+        .map(check -> ((CommitDelay) check.message()).delayNanos())
         .toList();
   }
 

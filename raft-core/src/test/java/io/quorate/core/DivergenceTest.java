@@ -6,9 +6,9 @@ import static io.quorate.core.Server.B;
 import static io.quorate.core.Server.C;
 import static io.quorate.core.Server.T;
 import static io.quorate.core.Server.only;
-import static io.quorate.message.extension.StateCheck.Blame.NONE;
-import static io.quorate.message.extension.StateCheck.Blame.OUTVOTED;
-import static io.quorate.message.extension.StateCheck.Blame.RESTARTED;
+import static io.quorate.message.Ruling.Blame.NONE;
+import static io.quorate.message.Ruling.Blame.OUTVOTED;
+import static io.quorate.message.Ruling.Blame.RESTARTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.api.DigestVerdicts;
@@ -18,16 +18,13 @@ import io.quorate.core.api.TransferRequest;
 import io.quorate.core.progress.DigestMajority;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
-import io.quorate.message.ExtensionMessage;
+import io.quorate.message.CheckMessage.DigestReport;
+import io.quorate.message.CheckMessage.DigestVerdict;
 import io.quorate.message.FollowerReport;
 import io.quorate.message.Message;
+import io.quorate.message.Ruling;
+import io.quorate.message.Ruling.Blame;
 import io.quorate.message.TimeoutNow;
-import io.quorate.message.extension.StateCheck;
-import io.quorate.message.extension.StateCheck.Blame;
-import io.quorate.message.extension.StateCheck.Report;
-import io.quorate.message.extension.StateCheck.Ruling;
-import io.quorate.message.extension.StateCheck.Verdict;
-import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;
 import io.quorate.model.Fork;
@@ -94,21 +91,36 @@ class DivergenceTest {
             .build());
   }
 
-  private void receive(NodeId from, StateCheck content) {
-    server.receive(content.toMessage(LogId.FIRST, from, A, server.core.status().term()));
+  private DigestVerdict verdictOfB(Ruling ruling, boolean asks, boolean named) {
+    return verdictOfB(server.core.term(), ruling, asks, named);
+  }
+
+  private static DigestVerdict verdictOfB(long term, Ruling ruling, boolean asks, boolean named) {
+    return new DigestVerdict(LogId.FIRST, B, A, term, ruling, 10, asks, named);
+  }
+
+  private static DigestVerdict outvotedB(boolean named) {
+    return new DigestVerdict(LogId.FIRST, A, B, 1, ruling(10, WRONG, OUTVOTED), 1, true, named);
   }
 
   private void report(NodeId from, long index, long value, boolean hasRestarted) {
-    receive(from, new Report(Ruling.NONE, new StateDigest(index, value), hasRestarted));
+    server.receive(new DigestReport(
+        LogId.FIRST,
+        from,
+        A,
+        server.core.term(),
+        Ruling.NONE,
+        new StateDigest(index, value),
+        hasRestarted));
   }
 
   private void verdict(long index, long value, Blame reason) {
-    receive(B, new Verdict(ruling(index, value, reason), 10, false, false));
+    server.receive(verdictOfB(ruling(index, value, reason), false, false));
   }
 
-  private List<StateCheck> sentChecks() {
+  private List<Message> sentChecks() {
     return only(Effect.SendCheck.class, server.settle()).stream()
-        .map(send -> StateCheck.of(send.message()))
+        .map(send -> (Message) send.message())
         .toList();
   }
 
@@ -163,7 +175,7 @@ class DivergenceTest {
   @DisplayName("the leader repeats the mark of a follower until a majority agrees with it again")
   void outvotedFollower() {
     leadWith(RIGHT, RIGHT, WRONG);
-    Verdict diverged = new Verdict(ruling(10, WRONG, OUTVOTED), 1, true, false);
+    DigestVerdict diverged = outvotedB(false);
     assertThat(sentChecks()).containsExactly(diverged);
     answer(C, 10, WRONG);
     assertThat(sentChecks()).isEmpty();
@@ -209,7 +221,9 @@ class DivergenceTest {
     answer(C, 20, 3);
     server.flush();
     report(C, 20, 3, true);
-    assertThat(sentChecks()).extracting(StateCheck::ruling).contains(ruling(20, 3, RESTARTED));
+    assertThat(sentChecks())
+        .extracting(sent -> ((DigestVerdict) sent).ruling())
+        .contains(ruling(20, 3, RESTARTED));
   }
 
   @Test
@@ -261,13 +275,14 @@ class DivergenceTest {
   @DisplayName("a new leader takes over the mark that a follower reports, but no outdated one")
   void earlierLeader() {
     server.becomeLeader();
-    Report report = new Report(ruling(10, WRONG, OUTVOTED), new StateDigest(10, WRONG), false);
-    receive(C, report);
+    DigestReport report = new DigestReport(
+        LogId.FIRST, C, A, 1, ruling(10, WRONG, OUTVOTED), new StateDigest(10, WRONG), false);
+    server.receive(report);
     assertThat(marks()).containsExactly(NONE, NONE, OUTVOTED);
 
     take(20, RIGHT);
     answer(C, 20, RIGHT);
-    receive(C, report);
+    server.receive(report);
     assertThat(marks()).containsOnly(NONE);
   }
 
@@ -277,10 +292,12 @@ class DivergenceTest {
     server.becomeLeader();
     answer(B, 0, 0, true);
     report(B, 10, RIGHT, true);
-    assertThat(sentChecks()).extracting(StateCheck::ruling).containsExactly(Ruling.NONE);
+    assertThat(sentChecks())
+        .extracting(sent -> ((DigestVerdict) sent).ruling())
+        .containsExactly(Ruling.NONE);
     take(10, RIGHT);
     assertThat(sentChecks())
-        .extracting(StateCheck::ruling)
+        .extracting(sent -> ((DigestVerdict) sent).ruling())
         .containsExactly(ruling(10, RIGHT, NONE));
   }
 
@@ -343,7 +360,8 @@ class DivergenceTest {
     heartbeatOfB();
     server.receiveAppend(B, 1, EntryId.NONE, 0);
     assertThat(sentChecks())
-        .containsExactly(new Report(Ruling.NONE, new StateDigest(10, RIGHT), true));
+        .containsExactly(
+            new DigestReport(LogId.FIRST, A, B, 1, Ruling.NONE, new StateDigest(10, RIGHT), true));
 
     verdict(5, 1, NONE);
     assertThat(server.core.verdicts().mayShare()).isFalse();
@@ -352,7 +370,7 @@ class DivergenceTest {
     heartbeatOfB();
     assertThat(sentChecks()).isEmpty();
 
-    receive(B, new Verdict(Ruling.NONE, 10, true, false));
+    server.receive(verdictOfB(Ruling.NONE, true, false));
     heartbeatOfB();
     assertThat(sentChecks()).hasSize(1);
   }
@@ -380,32 +398,34 @@ class DivergenceTest {
     heartbeatOfB();
     take(5, 1);
     take(10, RIGHT);
-    Verdict diverged = new Verdict(ruling(10, RIGHT, OUTVOTED), 10, true, true);
+    DigestVerdict diverged = verdictOfB(ruling(10, RIGHT, OUTVOTED), true, true);
     verdict(10, WRONG, OUTVOTED);
-    receive(C, diverged);
-    server.receive(diverged.toMessage(LogId.FIRST, B, A, 2));
-    server.receive(diverged.toMessage(
-        new LogId(GroupId.FIRST, new Fork(5, new EntryId(2, 1))), B, A, 1));
+    server.receive(new DigestVerdict(LogId.FIRST, C, A, 1, diverged.ruling(), 10, true, true));
+    server.receive(verdictOfB(2, diverged.ruling(), true, true));
+    server.receive(new DigestVerdict(
+        new LogId(GroupId.FIRST, new Fork(5, new EntryId(2, 1))),
+        B,
+        A,
+        1,
+        diverged.ruling(),
+        10,
+        true,
+        true));
     report(B, 10, WRONG, false);
     assertThat(marks()).containsOnly(NONE);
 
-    receive(B, diverged);
+    server.receive(diverged);
     verdict(5, 1, NONE);
     assertThat(only(Effect.DivergenceChanged.class, server.settle()))
         .containsExactly(new Effect.DivergenceChanged(OUTVOTED));
   }
 
   @Test
-  @DisplayName("a leader ignores the report of a stranger, and one that it cannot read")
+  @DisplayName("a leader ignores the report of a stranger")
   void badReports() {
     server.becomeLeader();
     report(NodeId.of("x"), 10, WRONG, true);
-    byte[] unknownReason = new byte[40];
-    unknownReason[16] = 9;
-    for (Bytes content : List.of(Bytes.EMPTY, Bytes.wrap(unknownReason))) {
-      server.receive(new ExtensionMessage(LogId.FIRST, B, A, 1, StateCheck.REPORT, content));
-    }
-    assertThat(server.flush()).hasSize(2).allMatch(Effect.MessageIgnored.class::isInstance);
+    assertThat(server.flush()).isEmpty();
   }
 
   @Test
@@ -420,8 +440,7 @@ class DivergenceTest {
 
     assertThat(transfer(new Transfer(B, true, true))).isEmpty();
     answer(B, 10, WRONG);
-    assertThat(sentChecks())
-        .containsExactly(new Verdict(ruling(10, WRONG, OUTVOTED), 1, true, true));
+    assertThat(sentChecks()).containsExactly(outvotedB(true));
   }
 
   @Test
@@ -430,7 +449,7 @@ class DivergenceTest {
     leadWith(RIGHT, WRONG, RIGHT);
     assertThat(transfer(new Transfer(B, true, true))).isEmpty();
     answer(B, 10, WRONG);
-    List<StateCheck> lost = sentChecks();
+    List<Message> lost = sentChecks();
 
     server.receiveVoteRequest(B, 2, new EntryId(1, 1));
 
@@ -452,8 +471,7 @@ class DivergenceTest {
     assertThat(failed).hasSize(1).doesNotContain("null");
 
     answer(B, 10, WRONG);
-    assertThat(sentChecks())
-        .containsExactly(new Verdict(ruling(10, WRONG, OUTVOTED), 1, true, false));
+    assertThat(sentChecks()).containsExactly(outvotedB(false));
   }
 
   @Test
@@ -461,7 +479,7 @@ class DivergenceTest {
   void namingWithdrawn() {
     heartbeatOfB();
     take(10, WRONG);
-    receive(B, new Verdict(ruling(10, WRONG, OUTVOTED), 10, true, true));
+    server.receive(verdictOfB(ruling(10, WRONG, OUTVOTED), true, true));
     verdict(10, WRONG, OUTVOTED);
     server.settle();
     server.becomeLeader();
@@ -520,7 +538,7 @@ class DivergenceTest {
   void namedFollower() {
     heartbeatOfB();
     take(10, WRONG);
-    receive(B, new Verdict(ruling(10, WRONG, OUTVOTED), 10, true, true));
+    server.receive(verdictOfB(ruling(10, WRONG, OUTVOTED), true, true));
     heartbeatOfB();
     server.settle();
     assertThat(server.core.nextDeadline()).isGreaterThan(server.now + 3 * T);
@@ -541,13 +559,12 @@ class DivergenceTest {
     server.becomeLeader();
     Ruling ruling = ruling(10, WRONG, OUTVOTED);
 
-    server.receive(
-        new Report(ruling, StateDigest.NONE, false).toMessage(LogId.FIRST, B, A, before));
-    server.receive(new Verdict(ruling, 10, true, false).toMessage(LogId.FIRST, B, A, before));
-    server.receive(new Verdict(ruling, 10, true, true).toMessage(LogId.FIRST, B, A, before - 1));
+    server.receive(new DigestReport(LogId.FIRST, B, A, before, ruling, StateDigest.NONE, false));
+    server.receive(verdictOfB(before, ruling, true, false));
+    server.receive(verdictOfB(before - 1, ruling, true, true));
     assertThat(server.core.verdicts().withheld()).isTrue();
 
-    server.receive(new Verdict(ruling, 10, true, true).toMessage(LogId.FIRST, B, A, before));
+    server.receive(verdictOfB(before, ruling, true, true));
     assertThat(server.core.verdicts().withheld()).isFalse();
   }
 }

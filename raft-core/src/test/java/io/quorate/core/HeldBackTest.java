@@ -180,7 +180,7 @@ class HeldBackTest {
   @DisplayName("a read of an earlier term is refused")
   void staleRead() {
     Server server = new Server().becomeLeader();
-    server.receive(new ReadIndex(LogId.FIRST, B, A, 0, 7));
+    server.receive(new ReadIndex(LogId.FIRST, B, A, 0, 7, 0));
 
     assertThat(sent(server.flush()))
         .singleElement()

@@ -19,7 +19,9 @@ import io.quorate.core.api.TransferRequest;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.AppendEntriesResponse.Accepted;
-import io.quorate.message.ExtensionMessage;
+import io.quorate.message.CheckMessage.BacklogRequest;
+import io.quorate.message.CoreMessage.Call;
+import io.quorate.message.CoreMessage.WakeUp;
 import io.quorate.message.FollowerReport;
 import io.quorate.message.Message;
 import io.quorate.message.PreVote;
@@ -29,7 +31,6 @@ import io.quorate.message.ReadIndexResponse;
 import io.quorate.message.RequestVote;
 import io.quorate.message.RequestVoteResponse;
 import io.quorate.message.TimeoutNow;
-import io.quorate.message.extension.ReadQuestion;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;
@@ -190,6 +191,8 @@ class QuiescenceTest {
   @Test
   @DisplayName("G5: a member that calls its leader must agree to the quiescence again")
   void callsAfterAgreeing() {
+    assertMustAgreeAgainAfter(leader -> leader.receive(new WakeUp(LogId.FIRST, C, A, 1, 0)));
+    assertMustAgreeAgainAfter(leader -> leader.receive(new BacklogRequest(LogId.FIRST, C, A, 1)));
     assertMustAgreeAgainAfter(
         leader -> leader.receive(new PreVoteResponse(LogId.FIRST, C, A, 1, false, 0, 0)));
   }
@@ -257,13 +260,12 @@ class QuiescenceTest {
   void repeatsRead() {
     Server follower = quiescentFollower();
     follower.step(new Input.Reads(List.of(new Server.Read("r"))));
-    long request =
-        ReadQuestion.of((ExtensionMessage) sent(follower.flush()).get(0)).request();
+    long request = ((ReadIndex) sent(follower.flush()).get(0)).request();
     assertThat(follower.core.nextDeadline()).isEqualTo(follower.now + 2 * HEARTBEAT);
 
     follower.pass(2 * HEARTBEAT);
     assertThat(sent(follower.flush()))
-        .containsExactly(new ReadIndex(LogId.FIRST, A, B, 1, request));
+        .containsExactly(new ReadIndex(LogId.FIRST, A, B, 1, request, 0));
   }
 
   @Test
@@ -640,8 +642,8 @@ class QuiescenceTest {
     return new PreVoteResponse(LogId.FIRST, A, candidate, granted ? 2 : 1, granted, 0, 0);
   }
 
-  private static ReadIndex callOfB(long term) {
-    return new ReadIndex(LogId.FIRST, A, B, term, 0);
+  private static Call callOfB(long term) {
+    return new Call(LogId.FIRST, A, B, term);
   }
 
   @Test
@@ -748,7 +750,7 @@ class QuiescenceTest {
   @DisplayName("a quiescent leader steps down when a follower calls it from a later term")
   void calledFromLaterTerm() {
     Server leader = quiescentLeader();
-    leader.receive(new ReadIndex(LogId.FIRST, C, A, 2, 0));
+    leader.receive(new Call(LogId.FIRST, C, A, 2));
     assertThat(leader.core.role()).isEqualTo(RaftRole.FOLLOWER);
   }
 
@@ -756,7 +758,7 @@ class QuiescenceTest {
   @DisplayName("a question for a read index wakes a quiescent leader")
   void askedForReadIndex() {
     Server leader = quiescentLeader();
-    leader.receive(new ReadQuestion(7, 8).toMessage(LogId.FIRST, C, A, 1));
+    leader.receive(new ReadIndex(LogId.FIRST, C, A, 1, 7, 8));
     assertThat(leader.core.nextDeadline()).isLessThanOrEqualTo(leader.now);
   }
 

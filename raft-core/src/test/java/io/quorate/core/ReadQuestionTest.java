@@ -5,24 +5,19 @@ import static io.quorate.core.Server.A;
 import static io.quorate.core.Server.B;
 import static io.quorate.core.Server.C;
 import static io.quorate.core.Server.T;
-import static io.quorate.core.Server.only;
 import static io.quorate.core.Server.sent;
 import static io.quorate.core.Server.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
-import io.quorate.core.api.WireSentinels;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.AppendEntriesResponse.Refused;
-import io.quorate.message.ExtensionMessage;
+import io.quorate.message.CoreMessage.Call;
 import io.quorate.message.FollowerReport;
 import io.quorate.message.Message;
 import io.quorate.message.ReadIndex;
 import io.quorate.message.ReadIndexResponse;
-import io.quorate.message.extension.ReadQuestion;
-import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;
 import io.quorate.model.LogId;
@@ -49,8 +44,8 @@ class ReadQuestionTest {
     leader.settle();
   }
 
-  private static ExtensionMessage question(NodeId from, long request) {
-    return new ReadQuestion(request, DISK).toMessage(LogId.FIRST, from, A, 1);
+  private static ReadIndex question(NodeId from, long request) {
+    return new ReadIndex(LogId.FIRST, from, A, 1, request, DISK);
   }
 
   private static Message answer(NodeId to, long request, long index) {
@@ -89,14 +84,14 @@ class ReadQuestionTest {
   }
 
   @Test
-  void theQuestionOfAnEarlierReleaseNeedsARound() {
-    assertBeginsRound(new ReadIndex(LogId.FIRST, B, A, 1, 7));
+  void aQuestionWithoutADiskNeedsARound() {
+    assertBeginsRound(new ReadIndex(LogId.FIRST, B, A, 1, 7, 0));
   }
 
   @Test
   void eachCallBeginsARound() {
     for (int round = 1; round <= 2; round++) {
-      assertBeginsRound(WireSentinels.call(LogId.FIRST, B, A, 1));
+      assertBeginsRound(new Call(LogId.FIRST, B, A, 1));
       leader.receiveAccepted(B, 1, round);
       assertThat(sent(leader.flush())).containsExactly(answer(B, 0, 1));
     }
@@ -126,26 +121,7 @@ class ReadQuestionTest {
   }
 
   @Test
-  void aQuestionWithANumberThatNoAnswerCanCarryIsIgnored() {
-    leader.receive(question(B, -1));
-
-    List<Effect> effects = leader.flush();
-    assertThat(only(Effect.MessageIgnored.class, effects)).hasSize(1);
-    assertThat(sent(effects)).isEmpty();
-  }
-
-  @Test
-  void onlyALargeQuestionCompetesWithCommandsForMemory() {
-    ExtensionMessage usual = question(B, 7);
-    Message large =
-        new ExtensionMessage(LogId.FIRST, B, A, 1, usual.kind(), Bytes.wrap(new byte[100]));
-
-    assertThat(usual.weight()).isZero();
-    assertThat(large.weight()).isEqualTo(100);
-  }
-
-  @Test
-  void aBusyFollowerRepeatsItsNewestQuestionInTheFormOfEarlierReleases() {
+  void aBusyFollowerRepeatsItsNewestQuestion() {
     Server follower = new Server();
     follower.receiveAppend(B, 1, EntryId.NONE, 0);
     follower.settle();
@@ -155,7 +131,7 @@ class ReadQuestionTest {
     }
 
     List<Message> messages = sent(follower.flush());
-    long newest = ReadQuestion.of((ExtensionMessage) messages.get(1)).request();
-    assertThat(messages).hasSize(3).endsWith(new ReadIndex(LogId.FIRST, A, B, 1, newest));
+    long newest = ((ReadIndex) messages.get(1)).request();
+    assertThat(messages).hasSize(3).endsWith(new ReadIndex(LogId.FIRST, A, B, 1, newest, 0));
   }
 }

@@ -13,10 +13,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.api.CoreOptions;
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
-import io.quorate.core.api.WireSentinels;
 import io.quorate.message.AppendEntries;
+import io.quorate.message.CoreMessage.Call;
+import io.quorate.message.CoreMessage.Removed;
 import io.quorate.message.Message;
-import io.quorate.message.PreVoteResponse;
 import io.quorate.message.ReadIndex;
 import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;
@@ -57,13 +57,13 @@ class RemovalNewsTest {
     server.pass(2 * T);
     List<Effect> effects = server.settle();
     return Stream.concat(sent(effects).stream(), Server.sentAfterWrite(effects).stream())
-        .filter(ReadIndex.class::isInstance)
+        .filter(Call.class::isInstance)
         .map(Message::to)
         .toList();
   }
 
   private static boolean believes(Server server, NodeId other, long removedAt) {
-    server.receive(new PreVoteResponse(LogId.FIRST, other, A, 1, false, 0, removedAt));
+    server.receive(new Removed(LogId.FIRST, other, A, 1, 0, removedAt));
     return server.core.isRemoved();
   }
 
@@ -164,15 +164,13 @@ class RemovalNewsTest {
     Server voter = new Server();
     voter.receiveAppend(B, 1, EntryId.NONE, 1, configuration(1, A, B, C));
     voter.settle();
-    Message call = WireSentinels.call(LogId.FIRST, D, A, 1);
+    Message call = new Call(LogId.FIRST, D, A, 1);
     voter.receive(call);
-    assertThat(sent(voter.flush())).hasAtLeastOneElementOfType(PreVoteResponse.class);
+    assertThat(sent(voter.flush())).hasAtLeastOneElementOfType(Removed.class);
     timeOut(voter);
     voter.receive(call);
-    assertThat(sent(voter.flush())).doesNotHaveAnyElementsOfTypes(PreVoteResponse.class);
-    voter.receive(new ReadIndex(LogId.FIRST, D, A, 1, 7));
-    assertThat(sent(voter.flush()))
-        .as("for a read")
-        .hasAtLeastOneElementOfType(PreVoteResponse.class);
+    assertThat(sent(voter.flush())).doesNotHaveAnyElementsOfTypes(Removed.class);
+    voter.receive(new ReadIndex(LogId.FIRST, D, A, 1, 7, 0));
+    assertThat(sent(voter.flush())).as("for a read").hasAtLeastOneElementOfType(Removed.class);
   }
 }

@@ -25,7 +25,6 @@ import io.quorate.core.quorum.Quorum;
 import io.quorate.core.quorum.VoteTally;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.AppendEntriesResponse.Accepted;
-import io.quorate.message.ExtensionMessage;
 import io.quorate.message.FollowerReport;
 import io.quorate.message.InstallSnapshot;
 import io.quorate.message.InstallSnapshotResponse;
@@ -33,7 +32,6 @@ import io.quorate.message.PreVoteResponse;
 import io.quorate.message.ReadIndex;
 import io.quorate.message.ReadIndexResponse;
 import io.quorate.message.TimeoutNow;
-import io.quorate.message.extension.ReadQuestion;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;
@@ -91,11 +89,11 @@ class StrayInputsTest {
     server.completeWrites();
     server.flush();
     long tooHigh = server.core.status().term() + 1_000_001;
-    assertIgnored(server, new Input.Received(new ReadIndex(LogId.FIRST, B, A, tooHigh, 1)));
+    assertIgnored(server, new Input.Received(new ReadIndex(LogId.FIRST, B, A, tooHigh, 1, 0)));
     assertIgnored(
         server, new Input.Received(new PreVoteResponse(LogId.FIRST, B, A, tooHigh, false, 0, 0)));
 
-    server.receive(new ReadIndex(LogId.FIRST, B, A, tooHigh - 1, 1));
+    server.receive(new ReadIndex(LogId.FIRST, B, A, tooHigh - 1, 1, 0));
     assertThat(server.core.status().term()).isEqualTo(tooHigh - 1);
   }
 
@@ -189,8 +187,7 @@ class StrayInputsTest {
     void strayAnswers() {
       Server server = followerOfB();
       server.read("r");
-      ReadQuestion request =
-          ReadQuestion.of((ExtensionMessage) sent(server.flush()).get(0));
+      ReadIndex request = (ReadIndex) sent(server.flush()).get(0);
 
       assertIgnored(
           server,
@@ -210,7 +207,7 @@ class StrayInputsTest {
     @DisplayName("a follower refuses to give a read index to another server")
     void askedAFollower() {
       Server server = followerOfB();
-      server.receive(new ReadIndex(LogId.FIRST, C, A, 1, 9));
+      server.receive(new ReadIndex(LogId.FIRST, C, A, 1, 9, 0));
       assertThat(sent(server.flush()))
           .containsExactly(new ReadIndexResponse(LogId.FIRST, A, C, 1, 9, -1));
     }
@@ -227,7 +224,7 @@ class StrayInputsTest {
       assertThat(only(Effect.ReadsFailed.class, server.flush()))
           .extracting(Effect.ReadsFailed::reason)
           .containsExactly(Refusal.TOO_MANY);
-      server.receive(new ReadIndex(LogId.FIRST, B, A, 1, 9));
+      server.receive(new ReadIndex(LogId.FIRST, B, A, 1, 9, 0));
       assertThat(sent(server.flush()))
           .containsExactly(new ReadIndexResponse(LogId.FIRST, A, B, 1, 9, -1));
     }

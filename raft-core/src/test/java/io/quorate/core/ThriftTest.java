@@ -22,7 +22,6 @@ import io.quorate.message.FollowerReport;
 import io.quorate.message.ReadIndex;
 import io.quorate.message.ReadIndexResponse;
 import io.quorate.message.RequestVoteResponse;
-import io.quorate.message.extension.ReadQuestion;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;
@@ -190,7 +189,7 @@ class ThriftTest {
   @Test
   void aReadOnTheFollowerEndsTheWait() {
     commitWithoutC();
-    leader.receive(new ReadIndex(LogId.FIRST, C, A, 1, 1));
+    leader.receive(new ReadIndex(LogId.FIRST, C, A, 1, 1, 0));
 
     assertThat(receivers(leader.flush())).containsExactly(C);
   }
@@ -199,7 +198,7 @@ class ThriftTest {
   void aReadWithoutARoundEndsTheWait() {
     start(Reconfiguration.withDiskIds(voters(A, B, C), new TreeMap<>(Map.of(C, 8L))), B, C);
     commitWithoutC();
-    leader.receive(new ReadQuestion(1, 8).toMessage(LogId.FIRST, C, A, 1));
+    leader.receive(new ReadIndex(LogId.FIRST, C, A, 1, 1, 8));
 
     List<Effect> effects = leader.flush();
     assertThat(receivers(effects)).containsExactly(C);

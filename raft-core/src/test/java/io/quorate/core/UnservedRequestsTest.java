@@ -15,11 +15,10 @@ import io.quorate.core.api.CoreOptions;
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
 import io.quorate.core.api.Refusal;
-import io.quorate.message.ExtensionMessage;
+import io.quorate.message.CoreMessage.Removed;
 import io.quorate.message.PreVoteResponse;
 import io.quorate.message.ReadIndex;
 import io.quorate.message.ReadIndexResponse;
-import io.quorate.message.extension.ReadQuestion;
 import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;
@@ -47,8 +46,7 @@ class UnservedRequestsTest {
   /** Returns the refusals of a read for which the leader names this index. */
   private static List<Refusal> refusals(Server follower, long index) {
     follower.read("r");
-    ReadQuestion question =
-        ReadQuestion.of((ExtensionMessage) sent(follower.flush()).get(0));
+    ReadIndex question = (ReadIndex) sent(follower.flush()).get(0);
     follower.receive(new ReadIndexResponse(LogId.FIRST, B, A, 1, question.request(), index));
     return only(Effect.ReadsFailed.class, follower.flush()).stream()
         .map(Effect.ReadsFailed::reason)
@@ -85,10 +83,10 @@ class UnservedRequestsTest {
     leader.receiveAccepted(B, 2);
     leader.flush();
 
-    leader.receive(new ReadIndex(LogId.FIRST, C, A, 1, 7));
+    leader.receive(new ReadIndex(LogId.FIRST, C, A, 1, 7, 0));
     assertThat(sent(leader.flush()))
         .containsExactly(
-            new PreVoteResponse(LogId.FIRST, A, C, 1, false, 0, 2),
+            new Removed(LogId.FIRST, A, C, 1, 0, 2),
             new ReadIndexResponse(LogId.FIRST, A, C, 1, 7, -1));
   }
 

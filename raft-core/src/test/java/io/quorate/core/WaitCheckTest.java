@@ -19,12 +19,13 @@ import io.quorate.core.api.WaitLimits;
 import io.quorate.core.clock.WaitTimer;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
+import io.quorate.message.CheckMessage.Wait;
+import io.quorate.message.CheckMessage.Wait.Signal;
+import io.quorate.message.CoreMessage.Replaced;
 import io.quorate.message.PreVote;
 import io.quorate.message.PreVoteResponse;
 import io.quorate.message.RequestVote;
 import io.quorate.message.TimeoutNow;
-import io.quorate.message.extension.WaitMessage;
-import io.quorate.message.extension.WaitMessage.Signal;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;
 import io.quorate.model.HardState;
@@ -90,19 +91,18 @@ class WaitCheckTest {
     }
   }
 
-  private WaitMessage lastMessage() {
+  private Wait lastMessage() {
     List<Effect.SendCheck> checks = only(Effect.SendCheck.class, effects);
-    return WaitMessage.of(checks.getLast().message());
+    return (Wait) checks.getLast().message();
   }
 
   private Signal questionAfter(int timeouts) {
     hear(timeouts);
-    return lastMessage().type();
+    return lastMessage().signal();
   }
 
   private void tell(NodeId from, Signal type, long askedAt, long lastIndex) {
-    server.receive(new WaitMessage(type, askedAt, lastIndex)
-        .toMessage(LogId.FIRST, from, A, server.core.term()));
+    server.receive(new Wait(LogId.FIRST, from, A, server.core.term(), type, askedAt, lastIndex));
     effects.addAll(server.flush());
   }
 
@@ -113,8 +113,8 @@ class WaitCheckTest {
   private Signal answerTo(Signal question, long lastIndex) {
     tell(C, question, 7, lastIndex);
     assertThat(lastMessage().askedAt())
-        .isEqualTo(lastMessage().type() == Signal.OFFER ? server.now : 7);
-    return lastMessage().type();
+        .isEqualTo(lastMessage().signal() == Signal.OFFER ? server.now : 7);
+    return lastMessage().signal();
   }
 
   private void replace() {
@@ -159,7 +159,7 @@ class WaitCheckTest {
   private boolean tellsFormerLeader() {
     server.receiveAppend(C, 1, EntryId.NONE, 0);
     return only(Effect.SendCheck.class, server.settle()).stream()
-        .anyMatch(check -> WaitMessage.isReplacement(check.message()));
+        .anyMatch(check -> check.message() instanceof Replaced);
   }
 
   @Test
@@ -185,10 +185,10 @@ class WaitCheckTest {
   @DisplayName("the news of a replacement ends only the leadership of an earlier term")
   void hearsOfReplacement() {
     server.becomeLeader();
-    tell(C, Signal.REPLACED, 7, 1);
+    server.receive(new Replaced(LogId.FIRST, C, A, 1));
     assertThat(server.core.role()).isEqualTo(RaftRole.LEADER);
 
-    server.receive(new WaitMessage(Signal.REPLACED, 7, 1).toMessage(LogId.FIRST, C, A, 2));
+    server.receive(new Replaced(LogId.FIRST, C, A, 2));
 
     assertThat(server.core.role()).isEqualTo(RaftRole.FOLLOWER);
     assertThat(server.core.term()).isEqualTo(2);
@@ -320,7 +320,7 @@ class WaitCheckTest {
     hear(1);
     assertThat(answerTo(Signal.WAITING, 1)).isEqualTo(Signal.WAITING_TOO);
     tell(C, Signal.CHALLENGE, 7, 1);
-    assertThat(lastMessage().type()).isEqualTo(Signal.CHALLENGE);
+    assertThat(lastMessage().signal()).isEqualTo(Signal.CHALLENGE);
     assertThat(questionAfter(3)).isEqualTo(Signal.WAITING);
   }
 
@@ -354,7 +354,7 @@ class WaitCheckTest {
     server.receiveVoteRequest(C, 2, new EntryId(1, 1));
 
     assertThat(only(Effect.SendCheck.class, effects))
-        .map(check -> WaitMessage.typeOf(check.message()))
+        .map(check -> ((Wait) check.message()).signal())
         .doesNotContain(Signal.SUPPORT, Signal.CHALLENGE);
     assertThat(server.core.term()).isEqualTo(1);
   }
@@ -488,7 +488,7 @@ class WaitCheckTest {
       server.step(new Input.RequestsWaiting(server.now, false, server.now, null));
       effects.addAll(server.flush());
     }
-    assertThat(lastMessage().type()).isEqualTo(Signal.CHALLENGE);
+    assertThat(lastMessage().signal()).isEqualTo(Signal.CHALLENGE);
   }
 
   @Test
@@ -645,7 +645,8 @@ class WaitCheckTest {
     assertThat(only(Effect.SendCheck.class, effects))
         .map(check -> check.message().to())
         .containsExactly(C);
-    assertThat(lastMessage()).isEqualTo(new WaitMessage(Signal.WAITING, WaitLimits.NEVER, 2));
+    assertThat(lastMessage())
+        .isEqualTo(new Wait(LogId.FIRST, A, B, 1, Signal.WAITING, WaitLimits.NEVER, 2));
   }
 
   @Test

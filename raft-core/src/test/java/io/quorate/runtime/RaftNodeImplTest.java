@@ -71,7 +71,7 @@ class RaftNodeImplTest {
   @DisplayName("a node ignores a message for another node")
   void messageForAnother() {
     SteppedNode node = new SteppedNode(A).leading();
-    node.transport.deliver(new ReadIndex(LogId.FIRST, B, C, 9, 1));
+    node.transport.deliver(new ReadIndex(LogId.FIRST, B, C, 9, 1, 0));
     node.workers.runAll();
     TrackedRequest<Integer> read = node.read();
     node.workers.runAll();

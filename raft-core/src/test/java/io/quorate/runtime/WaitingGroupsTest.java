@@ -8,9 +8,10 @@ import io.quorate.Entry;
 import io.quorate.RaftNode;
 import io.quorate.memory.MemoryDisk;
 import io.quorate.memory.MemoryLogStorage;
-import io.quorate.message.ExtensionMessage;
 import io.quorate.message.SeedReport;
-import io.quorate.model.Bytes;
+import io.quorate.message.ServerMessage.GroupDataRequest;
+import io.quorate.message.ServerMessage.GroupDataResponse;
+import io.quorate.message.ServerMessage.GroupDataResponse.State;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;
 import io.quorate.model.Fork;
@@ -19,12 +20,12 @@ import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.start.StartMode;
 import java.io.IOException;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,13 +38,6 @@ class WaitingGroupsTest {
   private static final ClusterConfiguration SEEDS = ClusterConfiguration.ofVoters(List.of(A, B, C));
   private static final long OLD = 1;
   private static final long NEW = 2;
-
-  // Servers of other releases rely on these kinds, and on the bytes of groups().
-  private static final int QUESTION = 20;
-  private static final int ANSWER = 21;
-  private static final int MISSING = 0;
-  private static final int WAITING = 1;
-  private static final int FORMED = 2;
 
   private final MemoryDisk disk = new MemoryDisk();
   private SteppedServer server;
@@ -72,9 +66,9 @@ class WaitingGroupsTest {
   @DisplayName("one seed that has data outweighs one that has none, also after it falls silent")
   void formedElsewhere() throws IOException {
     startLaterGroup();
-    deliver(B, ANSWER, groups(Map.of(NEW, MISSING)));
+    answer(B, State.MISSING);
     assertThat(isReady()).isTrue();
-    deliver(C, ANSWER, groups(Map.of(NEW, FORMED)));
+    answer(C, State.FORMED);
     assertThat(isReady()).isFalse();
     pass(60);
     report(B, SEEDS, false);
@@ -96,7 +90,7 @@ class WaitingGroupsTest {
   void noSeed() throws IOException {
     NodeId other = NodeId.of("d");
     startLaterGroup();
-    deliver(other, ANSWER, groups(Map.of(NEW, MISSING)));
+    answer(other, State.MISSING);
     assertThat(isReady()).isFalse();
     report(other, ClusterConfiguration.EMPTY, true);
     report(B, SEEDS, false);
@@ -190,15 +184,14 @@ class WaitingGroupsTest {
   @DisplayName("a server answers for groups that run, are only stored, or are missing")
   void answers() throws IOException {
     startLaterGroup();
-    Bytes question = groups(Map.of(OLD, WAITING, NEW, WAITING, 3L, WAITING));
+    List<GroupId> question = Stream.of(OLD, NEW, 3L).sorted().map(GroupId::new).toList();
     assertThat(answersTo(question))
-        .containsExactly(groups(Map.of(OLD, FORMED, NEW, WAITING, 3L, MISSING)));
+        .containsExactly(groups(Map.of(OLD, State.FORMED, NEW, State.WAITING, 3L, State.MISSING)));
 
     server.runtime.close();
     server = new SteppedServer(MemoryLogStorage.open(disk), 1 << 20);
     assertThat(answersTo(question))
-        .containsExactly(groups(Map.of(OLD, FORMED, NEW, MISSING, 3L, MISSING)));
-    assertThat(answersTo(Bytes.utf8("damaged"))).isEmpty();
+        .containsExactly(groups(Map.of(OLD, State.FORMED, NEW, State.MISSING, 3L, State.MISSING)));
   }
 
   private RaftNode<String, String> startLaterGroup() throws IOException {
@@ -230,29 +223,28 @@ class WaitingGroupsTest {
     server.workers.runAll();
   }
 
-  private void deliver(NodeId from, int kind, Bytes content) {
-    server.transport.deliver(new ExtensionMessage(LogId.OF_SERVER, from, A, 0, kind, content));
+  private void answer(NodeId from, State state) {
+    server.transport.deliver(new GroupDataResponse(from, A, groups(Map.of(NEW, state))));
   }
 
-  private List<Bytes> answersTo(Bytes question) {
+  private List<List<GroupDataResponse.Group>> answersTo(List<GroupId> question) {
     server.workers.runAll();
     server.transport.takeSent();
-    deliver(B, QUESTION, question);
+    server.transport.deliver(new GroupDataRequest(B, A, question));
     assertThat(server.transport.takeSent())
         .as("sent on the thread of the transport")
         .isEmpty();
     server.workers.runAll();
     return server.transport.takeSent().stream()
-        .map(ExtensionMessage.class::cast)
-        .filter(message -> message.kind() == ANSWER)
-        .map(ExtensionMessage::content)
+        .filter(GroupDataResponse.class::isInstance)
+        .map(message -> ((GroupDataResponse) message).groups())
         .toList();
   }
 
-  private static Bytes groups(Map<Long, Integer> states) {
-    StringBuilder hex = new StringBuilder("%08x".formatted(states.size()));
-    new TreeMap<>(states)
-        .forEach((group, state) -> hex.append("%016x%02x".formatted(group, state)));
-    return Bytes.wrap(HexFormat.of().parseHex(hex + "00000000"));
+  private static List<GroupDataResponse.Group> groups(Map<Long, State> states) {
+    return new TreeMap<>(states)
+        .entrySet().stream()
+            .map(each -> new GroupDataResponse.Group(new GroupId(each.getKey()), each.getValue()))
+            .toList();
   }
 }

@@ -8,10 +8,13 @@ import static io.quorate.transport.Station.SECRET;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.message.ExtensionMessage;
 import io.quorate.message.Message;
 import io.quorate.message.MessageCodec;
+import io.quorate.message.MessageEncoder;
 import io.quorate.message.SeedReport;
+import io.quorate.message.ServerMessage.Ping;
+import io.quorate.message.ServerMessage.PingResponse;
+import io.quorate.message.ServerMessage.StatusResponse;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;
@@ -159,12 +162,40 @@ class ByteTransportTest {
   }
 
   @Test
+  @DisplayName("a member gets the old form until its ping, and again after its rollback")
+  void followsTheReleaseOfAMember() {
+    Station b = Station.member(B);
+    assertThat(sendsTodaysForm(b)).isFalse();
+
+    b.transport.send(List.of(new Ping(B, A, 0, Ping.PROTOCOL)));
+    b.flushTo(a);
+    assertThat(sendsTodaysForm(b)).isTrue();
+
+    a.transport.send(List.of(new Ping(A, B, 0, Ping.PROTOCOL)));
+    assertThat(isTodaysForm(a.flushTo(b).getFirst())).as("the next ping").isFalse();
+    b.transport.send(List.of(new PingResponse(B, A, 0, Ping.LAST_PROTOCOL)));
+    b.flushTo(a);
+    assertThat(sendsTodaysForm(b)).isFalse();
+  }
+
+  private boolean sendsTodaysForm(Station b) {
+    Message message = a.say(LogId.FIRST);
+    byte[] packet = a.flushTo(b).getFirst();
+    assertThat(b.received).endsWith(message);
+    return isTodaysForm(packet);
+  }
+
+  private static boolean isTodaysForm(byte[] packet) {
+    Bytes content = Packet.fromBytes(packet).content();
+    return content.equals(MessageEncoder.encode(MessageCodec.decode(content)));
+  }
+
+  @Test
   @DisplayName("a failure of the channel or an oversized message loses only that message")
   void failures() {
-    Message largest = new ExtensionMessage(
-        LogId.FIRST, A, B, 1, 1, Bytes.wrap(new byte[(int) a.transport.maxEntryBytes()]));
-    Message oversized =
-        new ExtensionMessage(LogId.FIRST, A, B, 1, 1, Bytes.wrap(new byte[2 << 20]));
+    Message largest =
+        new StatusResponse(A, B, 1, Bytes.wrap(new byte[(int) a.transport.maxEntryBytes()]));
+    Message oversized = new StatusResponse(A, B, 1, Bytes.wrap(new byte[2 << 20]));
     a.failures = 1;
     a.transport.send(List.of(largest, oversized, largest));
     assertThat(a.sent).hasSize(1);

@@ -10,11 +10,6 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 class ProtocolNumbersTest {
-  @Test
-  @DisplayName("no two kinds of extension messages share a number")
-  void extensionKinds() throws IllegalAccessException {
-    assertDistinct(ExtensionKinds.class);
-  }
 
   @Test
   @DisplayName("no two fields of requests and responses share a number")

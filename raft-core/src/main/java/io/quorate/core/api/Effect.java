@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core.api;
 
-import io.quorate.message.ExtensionMessage;
+import io.quorate.message.CoreMessage;
 import io.quorate.message.InstallSnapshot;
 import io.quorate.message.Message;
-import io.quorate.message.extension.StateCheck;
+import io.quorate.message.Ruling;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;
 import io.quorate.model.EntryId;
@@ -185,10 +185,10 @@ public sealed interface Effect {
   record StateDiffers(NodeId follower, StateDifference difference) implements Effect {}
 
   /** The state of this server counts as wrong for this reason now, or does not any more. */
-  record DivergenceChanged(StateCheck.Blame reason) implements Effect {}
+  record DivergenceChanged(Ruling.Blame reason) implements Effect {}
 
   /** Send this message if its receiver is known to understand it, or else drop it. */
-  record SendCheck(ExtensionMessage message) implements Effect {}
+  record SendCheck(CoreMessage message) implements Effect {}
 
   /** The core has ignored a message. */
   record MessageIgnored(Message message, String reason) implements Effect {}

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core.progress;
 
-import io.quorate.message.extension.StateCheck.Report;
-import io.quorate.message.extension.StateCheck.Ruling;
-import io.quorate.message.extension.StateCheck.Verdict;
+import io.quorate.message.CheckMessage.DigestReport;
+import io.quorate.message.Ruling;
 import io.quorate.model.StateDifference;
 import io.quorate.model.StateDigest;
 import java.util.TreeMap;
@@ -38,7 +37,10 @@ public final class DigestComparison {
   /** The newest digests since the difference began, to compare them with other followers. */
   private final TreeMap<Long, StateDigest> differing = new TreeMap<>();
 
-  private Report report = new Report(Ruling.NONE, StateDigest.NONE, false);
+  /** Index of the newest digest in the follower's last report. */
+  private long reportedIndex;
+
+  private boolean hasRestarted;
 
   public void onDigest(StateDigest digest) {
     newest = digest;
@@ -71,8 +73,9 @@ public final class DigestComparison {
   }
 
   /** Takes a report. A mark as diverged in it is news if it comes from an earlier leader. */
-  public void onReport(Report next) {
-    report = next;
+  public void onReport(DigestReport next) {
+    reportedIndex = next.newest().index();
+    hasRestarted = next.restarted();
     if (next.ruling().blames()
         && next.ruling().digest().index() > ruling.digest().index()) {
       ruling = next.ruling();
@@ -116,10 +119,9 @@ public final class DigestComparison {
     return isDisputed() && now >= remindAt;
   }
 
-  /** Returns the verdict to send now, and sets the earliest time of a reminder. */
-  public Verdict verdict(long lastIndex, long nextReminder) {
-    remindAt = nextReminder;
-    return new Verdict(ruling, lastIndex, isDisputed(), isChosen);
+  /** Sets the earliest time of a reminder. */
+  public void remindAt(long time) {
+    remindAt = time;
   }
 
   public long comparedIndex() {
@@ -148,8 +150,8 @@ public final class DigestComparison {
 
   /** Returns what the follower has said about restarts since it has reached this index. */
   public DigestMajority.History historyAt(long index) {
-    return report.newest().index() < index
+    return reportedIndex < index
         ? DigestMajority.History.UNKNOWN
-        : DigestMajority.History.of(report.restarted());
+        : DigestMajority.History.of(hasRestarted);
   }
 }

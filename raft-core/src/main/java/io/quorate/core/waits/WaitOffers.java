@@ -5,7 +5,7 @@ import static io.quorate.core.api.WaitLimits.NEVER;
 
 import io.quorate.core.api.CoreOptions;
 import io.quorate.core.api.WaitLimits;
-import io.quorate.message.extension.WaitMessage;
+import io.quorate.message.CheckMessage.Wait;
 
 /**
  * The rules for a third voter's offer to lead. If only one follower has callers, nobody can tell
@@ -34,7 +34,7 @@ public final class WaitOffers {
    * older entries and so seems to be the degraded one, or if it has handed over for it in vain. A
    * call may also sample the commit index with which the next challenges are compared.
    */
-  public boolean wouldLeadFor(WaitMessage challenge, long commitIndex, long now) {
+  public boolean wouldLeadFor(Wait challenge, long commitIndex, long now) {
     if (now - recentCommitAt >= limits.slow()) {
       recentCommit = commitIndex;
       recentCommitAt = now;

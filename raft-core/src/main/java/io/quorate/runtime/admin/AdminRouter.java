@@ -10,7 +10,6 @@ import io.quorate.core.api.ChangeOutcome;
 import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
-import io.quorate.core.api.WireSentinels;
 import io.quorate.message.AdminRequest;
 import io.quorate.message.AdminRequest.ChangeMembers;
 import io.quorate.message.AdminRequest.Operation;
@@ -128,9 +127,14 @@ public final class AdminRouter {
 
   private void add(Open added, long now) {
     lastNumber++;
-    boolean insists = added.request instanceof PendingReconfiguration change && !change.isChecked();
-    open.put(WireSentinels.adminNumber(lastNumber, insists), added);
+    open.put(lastNumber, added);
     dueAt = now;
+  }
+
+  private void send(long number, Open each, CoreStatus status, NodeId leader) {
+    boolean insists = each.request instanceof PendingReconfiguration change && !change.isChecked();
+    sender.send(List.of(new AdminRequest(
+        status.log(), status.self(), leader, status.term(), number, insists, each.operation)));
   }
 
   /** Returns the input for the core if this server leads and has not got the request before. */
@@ -191,8 +195,7 @@ public final class AdminRouter {
         if (leader.equals(status.self())) {
           return giveToCore(number, each, status, core);
         }
-        sender.send(List.of(new AdminRequest(
-            status.log(), status.self(), leader, status.term(), number, each.operation)));
+        send(number, each, status, leader);
       }
       open.remove(number);
       callbacks.run(() -> transfer.succeed(leader));
@@ -224,8 +227,7 @@ public final class AdminRouter {
     if (each.request instanceof PendingReconfiguration change) {
       change.begin();
     }
-    sender.send(List.of(new AdminRequest(
-        status.log(), status.self(), leader, status.term(), number, each.operation)));
+    send(number, each, status, leader);
     return null;
   }
 

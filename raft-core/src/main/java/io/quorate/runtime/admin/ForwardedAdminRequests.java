@@ -7,7 +7,6 @@ import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
 import io.quorate.core.api.TransferRequest;
-import io.quorate.core.api.WireSentinels;
 import io.quorate.message.AdminRequest;
 import io.quorate.message.AdminRequest.Announce;
 import io.quorate.message.AdminRequest.ChangeMembers;
@@ -64,7 +63,7 @@ final class ForwardedAdminRequests {
     Change(AdminRequest message, MembershipChange change) {
       super(message);
       this.change = change;
-      this.isChecked = !WireSentinels.insists(message);
+      this.isChecked = !message.insists();
     }
 
     @Override

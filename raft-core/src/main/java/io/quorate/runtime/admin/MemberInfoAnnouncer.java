@@ -85,8 +85,8 @@ public final class MemberInfoAnnouncer {
     if (leader.equals(self)) {
       core.accept(new Input.Announced(self, own));
     } else {
-      sender.send(List.of(
-          new AdminRequest(status.log(), self, leader, status.term(), 0, new Announce(own))));
+      sender.send(List.of(new AdminRequest(
+          status.log(), self, leader, status.term(), 0, false, new Announce(own))));
     }
   }
 }

@@ -1,17 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.feature;
 
-import io.quorate.message.ExtensionMessage;
 import io.quorate.message.Message;
 import io.quorate.message.SeedReport;
+import io.quorate.message.ServerMessage.Ping;
+import io.quorate.message.ServerMessage.PingResponse;
 import io.quorate.model.Finding;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.worker.Workers;
-import io.quorate.text.LogLimit;
 import io.quorate.text.SafeLogger;
-import io.quorate.wire.ExtensionKinds;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -46,7 +45,7 @@ public final class MemberPings implements Workers.Handler<MemberPings.Task> {
   public record Members(GroupId group, Collection<NodeId> members) implements Task {}
 
   /** A ping or an answer has arrived. */
-  record Heard(NodeId from, boolean isAnswer, Ping content) implements Task {}
+  record Heard(NodeId from, boolean isAnswer, long sentAt, int protocol) implements Task {}
 
   /** The process of a server has ended. */
   public record Ended(NodeId server) implements Task {}
@@ -55,7 +54,7 @@ public final class MemberPings implements Workers.Handler<MemberPings.Task> {
   private final Workers workers;
   private final MessageSender sender;
   private final Workers.Worker<Task> worker;
-  private final LogLimit unreadable = new LogLimit();
+
   private final Map<GroupId, Collection<NodeId>> groups = new HashMap<>();
 
   /** All other members. Only the worker changes the map. */
@@ -100,17 +99,11 @@ public final class MemberPings implements Workers.Handler<MemberPings.Task> {
   }
 
   /**
-   * Looks at a message that has arrived. Returns false if it needs no further handling, because it
-   * belongs to the pings or its sender is refused.
+   * Notes a message that has arrived. Returns false if its sender is refused, and it is no ping.
    */
   public boolean passes(Message message) {
-    if (message instanceof ExtensionMessage extension
-        && (extension.kind() == ExtensionKinds.PING
-            || extension.kind() == ExtensionKinds.PING_ANSWER)) {
-      if (extension.to().equals(self)) {
-        receive(extension);
-      }
-      return false;
+    if (message instanceof Ping || message instanceof PingResponse) {
+      return true;
     }
     PingedMember member = members.get(message.from());
     // A transport can make up a SeedReport.
@@ -120,14 +113,12 @@ public final class MemberPings implements Workers.Handler<MemberPings.Task> {
     return member == null || !member.isRefused();
   }
 
-  private void receive(ExtensionMessage message) {
-    boolean isAnswer = message.kind() == ExtensionKinds.PING_ANSWER;
-    try {
-      post(new Heard(message.from(), isAnswer, Ping.of(message)));
-    } catch (IllegalArgumentException e) {
-      String why = String.valueOf(e.getMessage());
-      unreadable.log(end -> LOG.warn("{}: dropped {}: {}{}", self, message, why, end));
-    }
+  public void onPing(Ping ping) {
+    post(new Heard(ping.from(), false, ping.sentAt(), ping.protocol()));
+  }
+
+  public void onResponse(PingResponse response) {
+    post(new Heard(response.from(), true, response.sentAt(), response.protocol()));
   }
 
   @Override
@@ -159,13 +150,14 @@ public final class MemberPings implements Workers.Handler<MemberPings.Task> {
 
   private void onHeard(Heard heard, long now) {
     if (!heard.isAnswer) {
-      send(heard.from, ExtensionKinds.PING_ANSWER, heard.content.sentAt());
+      sender.sendEvenIfRefused(
+          List.of(new PingResponse(self, heard.from, heard.sentAt, Ping.PROTOCOL)));
     }
     PingedMember member = members.get(heard.from);
     if (member != null && heard.isAnswer) {
-      member.onAnswer(heard.content, now);
+      member.onAnswer(heard.sentAt, heard.protocol, now);
     } else if (member != null) {
-      member.onPing(heard.content, now);
+      member.onPing(heard.protocol, now);
     }
   }
 
@@ -178,7 +170,7 @@ public final class MemberPings implements Workers.Handler<MemberPings.Task> {
     }
     for (NodeId id : pinged) {
       members.computeIfAbsent(id, _ -> new PingedMember(self, id, now)).endRound(now);
-      send(id, ExtensionKinds.PING, now);
+      sender.sendEvenIfRefused(List.of(new Ping(self, id, now, Ping.PROTOCOL)));
     }
   }
 
@@ -197,10 +189,6 @@ public final class MemberPings implements Workers.Handler<MemberPings.Task> {
           .collect(Collectors.toUnmodifiableSet()));
       findings = found;
     }
-  }
-
-  private void send(NodeId to, int kind, long sentAt) {
-    sender.sendEvenIfRefused(List.of(new Ping(sentAt, Ping.OWN).toMessage(self, to, kind)));
   }
 
   public void close(Duration limit) {

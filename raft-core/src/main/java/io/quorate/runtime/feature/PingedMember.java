@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.feature;
 
+import io.quorate.message.ServerMessage.Ping;
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
 import io.quorate.text.FindingKind;
@@ -68,18 +69,18 @@ final class PingedMember {
   }
 
   /** Takes a ping of the member. */
-  void onPing(Ping ping, long now) {
-    isRefused = ping.isTooOld();
+  void onPing(int protocol, long now) {
+    isRefused = protocol < Ping.LAST_PROTOCOL;
     reportedAt = now;
     hasReported = true;
     roundsWithoutPing = 0;
   }
 
   /** Takes the member's answer to a ping of this server. */
-  void onAnswer(Ping answered, long now) {
-    if (answered.sentAt() >= answer.since && answered.sentAt() <= now) {
-      answer = new Answer(answered.sentAt(), /* isRunning= */ true, /* hasRun= */ true);
-      onPing(answered, now);
+  void onAnswer(long sentAt, int protocol, long now) {
+    if (sentAt >= answer.since && sentAt <= now) {
+      answer = new Answer(sentAt, /* isRunning= */ true, /* hasRun= */ true);
+      onPing(protocol, now);
     }
   }
 
@@ -110,7 +111,7 @@ final class PingedMember {
       return finding(self + " refuses " + id + ", whose release is too old.", WAY);
     } else if (roundsWithoutPing == ROUNDS_WITHOUT_PING) {
       return finding(
-          self + " gets messages from " + id + ", but no ExtensionMessage, so a server whose state"
+          self + " gets messages from " + id + ", but no pings, so a server whose state"
               + " has diverged would go on answering reads.",
           "Let the transports of both carry every message; see docs/use/own-parts.md. If " + id
               + " runs preview 9 or earlier, its release is too old. " + WAY);

@@ -8,8 +8,9 @@ import io.quorate.core.api.Input;
 import io.quorate.core.api.WaitFacts;
 import io.quorate.core.api.WaitLimits;
 import io.quorate.core.quorum.Quorum;
-import io.quorate.message.ExtensionMessage;
-import io.quorate.message.extension.WaitMessage;
+import io.quorate.message.CheckMessage.Wait;
+import io.quorate.message.CoreMessage.Replaced;
+import io.quorate.message.Message;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import io.quorate.runtime.context.NodeContext;
@@ -134,25 +135,16 @@ public final class ServiceMonitor {
   }
 
   /** Notes whether a message says that the work of its sender waits. */
-  public void onMessage(ExtensionMessage message, long now) {
-    WaitMessage.Signal type = WaitMessage.typeOf(message);
-    wasChallenged |= type == WaitMessage.Signal.CHALLENGE;
-    if (type == WaitMessage.Signal.REPLACED) {
+  public void onMessage(Message message, long now) {
+    if (message instanceof Replaced) {
       servingTerm = message.term();
-    } else if (type != null
-        && type.senderWaits()
-        && message.term() >= Math.min(servingTerm, core.term())) {
-      shared.onWaiting(message.from(), now);
-    } else if (type == WaitMessage.Signal.SERVING && isAhead(message)) {
-      overtakenAt = now;
-    }
-  }
-
-  private boolean isAhead(ExtensionMessage message) {
-    try {
-      return WaitMessage.of(message).lastIndex() > core.lastIndex();
-    } catch (IllegalArgumentException _) {
-      return false; // The core handles an invalid message.
+    } else if (message instanceof Wait wait) {
+      wasChallenged |= wait.signal() == Wait.Signal.CHALLENGE;
+      if (wait.signal().senderWaits() && wait.term() >= Math.min(servingTerm, core.term())) {
+        shared.onWaiting(wait.from(), now);
+      } else if (wait.signal() == Wait.Signal.SERVING && wait.lastIndex() > core.lastIndex()) {
+        overtakenAt = now;
+      }
     }
   }
 

@@ -3,8 +3,9 @@ package io.quorate.runtime.health;
 
 import static io.quorate.core.api.WaitLimits.NEVER;
 
-import io.quorate.message.ExtensionMessage;
-import io.quorate.message.extension.WaitMessage;
+import io.quorate.message.CheckMessage.Wait;
+import io.quorate.message.CoreMessage.Replaced;
+import io.quorate.message.Message;
 import io.quorate.model.NodeId;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,14 +34,14 @@ public final class SharedWaits {
    * Returns whether a message of a core may leave. The plain questions of a thousand groups would
    * fill a thin link, and those of a few tell as much about the server.
    */
-  public boolean admits(ExtensionMessage message, long now) {
-    WaitMessage.Signal type = WaitMessage.typeOf(message);
-    if (type == WaitMessage.Signal.REPLACED) {
+  public boolean admits(Message message, long now) {
+    if (message instanceof Replaced) {
       // An idle group is calm even if all links are thin, and its former leader must stay ready
       // then.
       return now - groupSlowAt >= CALM_NANOS && admitsQuestion(now);
     }
-    return type != WaitMessage.Signal.WAITING || admitsQuestion(now);
+    return !(message instanceof Wait wait && wait.signal() == Wait.Signal.WAITING)
+        || admitsQuestion(now);
   }
 
   synchronized boolean admitsQuestion(long now) {

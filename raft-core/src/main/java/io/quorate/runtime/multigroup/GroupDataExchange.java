@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.multigroup;
 
-import io.quorate.message.ExtensionMessage;
+import io.quorate.message.ServerMessage.GroupDataRequest;
+import io.quorate.message.ServerMessage.GroupDataResponse;
+import io.quorate.message.ServerMessage.GroupDataResponse.State;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.feature.MemberPings;
-import io.quorate.runtime.multigroup.GroupDataMessage.State;
 import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.storage.SharedLog;
 import io.quorate.runtime.worker.Workers;
@@ -14,9 +15,6 @@ import io.quorate.text.SafeLogger;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,11 +61,6 @@ public final class GroupDataExchange {
     this.workers = workers;
   }
 
-  /** Returns whether this class handles the message. */
-  public static boolean handles(ExtensionMessage message) {
-    return message.kind() == GroupDataMessage.QUESTION || message.kind() == GroupDataMessage.ANSWER;
-  }
-
   /** Asks about a group that has just started, if it waits. */
   public void ask(GroupId group) {
     waiting.seedsToAsk(group).forEach(seed -> ask(seed, List.of(group)));
@@ -80,34 +73,23 @@ public final class GroupDataExchange {
 
   private void ask(NodeId seed, List<GroupId> groups) {
     if (pings.answers(seed)) {
-      Map<GroupId, State> own = new TreeMap<>();
-      groups.forEach(group -> own.put(group, State.WAITING));
-      post(new Task(own.size(), () -> send(seed, GroupDataMessage.QUESTION, own)));
+      GroupDataRequest request = new GroupDataRequest(self, seed, groups);
+      post(new Task(groups.size(), () -> sender.send(List.of(request))));
     }
   }
 
-  /** Takes a question or an answer. */
-  public void receive(ExtensionMessage message) {
-    GroupDataMessage content;
-    try {
-      content = GroupDataMessage.of(message);
-    } catch (IllegalArgumentException e) {
-      LOG.warn("{}: dropped {}: {}", self, message, String.valueOf(e.getMessage()));
-      return;
-    }
-    if (message.kind() == GroupDataMessage.ANSWER) {
-      waiting.onAnswer(message.from(), content);
-    } else if (!content.groups().isEmpty()) {
-      Set<GroupId> groups = content.groups().keySet();
-      post(new Task(groups.size(), () -> answer(message.from(), groups)));
+  public void onRequest(GroupDataRequest request) {
+    if (!request.groups().isEmpty()) {
+      post(new Task(request.groups().size(), () -> answer(request)));
     }
   }
 
-  private void answer(NodeId to, Set<GroupId> groups) {
-    Map<GroupId, State> states = new TreeMap<>();
-    groups.forEach(group -> states.put(group, stateOf(group)));
+  private void answer(GroupDataRequest request) {
+    List<GroupDataResponse.Group> states = request.groups().stream()
+        .map(group -> new GroupDataResponse.Group(group, stateOf(group)))
+        .toList();
     if (!log.refCount().isClosing()) {
-      send(to, GroupDataMessage.ANSWER, states);
+      sender.send(List.of(new GroupDataResponse(self, request.from(), states)));
     }
   }
 
@@ -122,10 +104,6 @@ public final class GroupDataExchange {
       Failures.log(LOG, "the log does not say whether a group has data", e);
       return State.FORMED;
     }
-  }
-
-  private void send(NodeId to, int kind, Map<GroupId, State> groups) {
-    sender.send(List.of(new GroupDataMessage(groups).toMessage(self, to, kind)));
   }
 
   private synchronized void post(Task task) {

@@ -3,7 +3,6 @@ package io.quorate.runtime.multigroup;
 
 import io.quorate.RaftConfig;
 import io.quorate.core.api.Input;
-import io.quorate.core.api.WireSentinels;
 import io.quorate.message.Message;
 import io.quorate.message.ServerHeartbeat;
 import io.quorate.message.ServerHeartbeat.Change;
@@ -74,6 +73,8 @@ public final class HeartbeatExchange implements Workers.Handler<HeartbeatExchang
   /** Number of the newest request to spread the leaders, or 0. */
   private long spreadRequest;
 
+  private boolean spreadsByPriority;
+
   /** Requests that this server has followed, the oldest first. */
   private final SequencedSet<Long> followedRequests = new LinkedHashSet<>();
 
@@ -125,10 +126,7 @@ public final class HeartbeatExchange implements Workers.Handler<HeartbeatExchang
         }
         case Spread spread -> {
           ownRequests++;
-          long request = life + ownRequests;
-          follow(
-              spread.rule == SpreadRule.BY_PRIORITY ? WireSentinels.byPriority(request) : request,
-              now);
+          follow((life + ownRequests) & Long.MAX_VALUE, spread.rule == SpreadRule.BY_PRIORITY, now);
         }
       }
     }
@@ -174,7 +172,7 @@ public final class HeartbeatExchange implements Workers.Handler<HeartbeatExchang
       groups.accept(group, lostMembers(group));
     }
     if (heartbeat.spreadRequest() != 0) {
-      follow(heartbeat.spreadRequest(), now);
+      follow(heartbeat.spreadRequest(), heartbeat.byPriority(), now);
     }
   }
 
@@ -182,7 +180,7 @@ public final class HeartbeatExchange implements Workers.Handler<HeartbeatExchang
    * Spreads the leaders of this server and passes the request on, unless it is known. So a request
    * also reaches servers that have no group in common with the first one.
    */
-  private void follow(long request, long now) {
+  private void follow(long request, boolean byPriority, long now) {
     if (!followedRequests.add(request)) {
       return;
     }
@@ -190,9 +188,9 @@ public final class HeartbeatExchange implements Workers.Handler<HeartbeatExchang
       followedRequests.removeFirst();
     }
     spreadRequest = request;
+    spreadsByPriority = byPriority;
     nextHeartbeat = now;
-    spreader.accept(
-        WireSentinels.isByPriority(request) ? SpreadRule.BY_PRIORITY : SpreadRule.ALL_VOTERS);
+    spreader.accept(byPriority ? SpreadRule.BY_PRIORITY : SpreadRule.ALL_VOTERS);
   }
 
   private void onMembers(Members members, long now) {
@@ -266,7 +264,8 @@ public final class HeartbeatExchange implements Workers.Handler<HeartbeatExchang
   private void sendHeartbeats() {
     List<Message> heartbeats = new ArrayList<>(neighbours.size());
     for (HeartbeatPeer heartbeatPeer : neighbours.values()) {
-      heartbeats.add(heartbeatPeer.heartbeat(self, spreadRequest, workers.clockMillis()));
+      heartbeats.add(
+          heartbeatPeer.heartbeat(self, spreadRequest, workers.clockMillis(), spreadsByPriority));
     }
     sender.send(heartbeats);
   }

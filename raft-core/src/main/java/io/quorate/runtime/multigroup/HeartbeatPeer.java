@@ -145,10 +145,18 @@ final class HeartbeatPeer {
   }
 
   /** Creates the next heartbeat to the neighbour. */
-  ServerHeartbeat heartbeat(NodeId self, long spreadRequest, long clockMillis) {
+  ServerHeartbeat heartbeat(NodeId self, long spreadRequest, long clockMillis, boolean byPriority) {
     List<Change> changes = unheard.stream().limit(MAX_CHANGES).toList();
     sentChange = toldChange + changes.size();
     return new ServerHeartbeat(
-        self, id, ownLife, changes, sentChange, heardChange, spreadRequest, clockMillis);
+        self,
+        id,
+        ownLife,
+        changes,
+        sentChange,
+        heardChange,
+        spreadRequest,
+        clockMillis,
+        byPriority);
   }
 }

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.multigroup;
 
+import io.quorate.message.ServerMessage.GroupDataResponse.State;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterView;
 import io.quorate.model.NodeId;
-import io.quorate.runtime.multigroup.GroupDataMessage.State;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -3,12 +3,13 @@ package io.quorate.runtime.multigroup;
 
 import io.quorate.core.api.CoreStatus;
 import io.quorate.message.SeedReport;
+import io.quorate.message.ServerMessage.GroupDataResponse;
+import io.quorate.message.ServerMessage.GroupDataResponse.State;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterView;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.context.CoreHandle;
-import io.quorate.runtime.multigroup.GroupDataMessage.State;
 import io.quorate.runtime.worker.Workers;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -125,8 +126,8 @@ public final class WaitingGroups {
         stateOf(report.from(), report.configuration(), report.isFormed()));
   }
 
-  synchronized void onAnswer(NodeId from, GroupDataMessage answer) {
-    answer.groups().forEach((group, state) -> note(from, group, state));
+  public synchronized void onResponse(GroupDataResponse response) {
+    response.groups().forEach(group -> note(response.from(), group.id(), group.state()));
   }
 
   private void note(NodeId from, GroupId group, State state) {

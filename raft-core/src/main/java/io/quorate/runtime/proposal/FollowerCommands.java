@@ -6,7 +6,8 @@ import io.quorate.core.api.Backlog;
 import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.Proposal;
 import io.quorate.core.api.Refusal;
-import io.quorate.core.api.WireSentinels;
+import io.quorate.message.CoreMessage.Removed;
+import io.quorate.message.ForwardingMessage.Overloaded;
 import io.quorate.message.Propose;
 import io.quorate.message.ProposeResponse;
 import io.quorate.message.ProposeResponse.Result;
@@ -139,8 +140,7 @@ public final class FollowerCommands {
       refuseOverloaded(message, FollowerRejections.describe(status.self(), backlog));
       return List.of();
     }
-    long plain = WireSentinels.unchained(number);
-    if (plain != number && last.appended < plain - WireSentinels.PROPOSE_STEP) {
+    if (message.chained() && last.appended < number - 1) {
       answer(message, Result.REFUSED);
       return List.of();
     }
@@ -196,14 +196,15 @@ public final class FollowerCommands {
     long removedAt = status.configurationIndex();
     if (removedAt <= status.commitIndex()) {
       long diskId = coreHandle.view().diskId();
-      sender.send(List.of(WireSentinels.removalNotice(message, message.term(), diskId, removedAt)));
+      sender.send(List.of(new Removed(
+          message.log(), message.to(), message.from(), message.term(), diskId, removedAt)));
     }
     answer(message, Result.REFUSED);
   }
 
-  /** Sends the reason ahead of the answer, whose layout has no room for it. */
   private void refuseOverloaded(Propose message, String reason) {
-    sender.send(List.of(WireSentinels.overloadNotice(message, reason)));
+    sender.send(List.of(
+        new Overloaded(message.log(), message.to(), message.from(), message.term(), reason)));
     answer(message, Result.OVERLOADED);
   }
 

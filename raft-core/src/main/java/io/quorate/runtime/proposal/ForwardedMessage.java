@@ -2,7 +2,6 @@
 package io.quorate.runtime.proposal;
 
 import io.quorate.core.api.Proposal;
-import io.quorate.core.api.WireSentinels;
 import io.quorate.message.Propose;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -21,11 +20,7 @@ record ForwardedMessage(
     long repeatAt,
     int repetitions) {
   long number() {
-    return WireSentinels.unchained(message.request());
-  }
-
-  boolean isChained() {
-    return number() != message.request();
+    return message.request();
   }
 
   ForwardedMessage repeatingAt(long time) {

@@ -221,7 +221,7 @@ public final class Forwarding {
     open.onCommandsMayBeLost(); // Also if nobody waits here any more, because a remote client may.
     if (answer.result() == ProposeResponse.Result.OVERLOADED) {
       refuse(sent.waiting(open), Refusal.TOO_MANY);
-    } else if (sent.isChained()) {
+    } else if (sent.message().chained()) {
       chain.hastenLost(workers.nanoTime());
       sent.waiting(open).forEach(open::onHeldBack);
     } else {

@@ -4,7 +4,6 @@ package io.quorate.runtime.proposal;
 import io.quorate.client.UrgentCommands;
 import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.Proposal;
-import io.quorate.core.api.WireSentinels;
 import io.quorate.message.Propose;
 import io.quorate.message.ProposeResponse;
 import io.quorate.model.Bytes;
@@ -83,7 +82,7 @@ final class ForwardingWindow {
 
   /** Returns a message with the next number, which only {@link #add} uses up. */
   Propose next(Route route, List<Proposal> proposals) {
-    long number = last + WireSentinels.PROPOSE_STEP;
+
     Bytes[] commands = new Bytes[proposals.size()];
     for (int i = 0; i < commands.length; i++) {
       commands[i] = proposals.get(i).command();
@@ -93,7 +92,8 @@ final class ForwardingWindow {
         route.from,
         route.to,
         route.term,
-        isChain && !unanswered.isEmpty() ? WireSentinels.chained(number) : number,
+        last + 1,
+        isChain && !unanswered.isEmpty(),
         proposals.get(0).kind(),
         List.of(commands));
   }
@@ -147,7 +147,7 @@ final class ForwardingWindow {
   /** Removes and returns the message that this answer belongs to, or returns null. */
   @Nullable
   ForwardedMessage answeredBy(ProposeResponse answer) {
-    long number = WireSentinels.unchained(answer.request());
+    long number = answer.request();
     // A refusal behind a lost message is no progress.
     boolean isBehindLoss =
         answer.result() != ProposeResponse.Result.APPENDED && unanswered.lowerKey(number) != null;

@@ -8,7 +8,8 @@ import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.GroupIdentity;
 import io.quorate.client.IdentityFields;
-import io.quorate.message.ExtensionMessage;
+import io.quorate.message.ServerMessage.StatusRequest;
+import io.quorate.message.ServerMessage.StatusResponse;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
@@ -235,9 +236,12 @@ public final class ClientRequestRouter {
     return isAdmitted;
   }
 
-  /** Handles a message of another server's {@link StatusRelay}. */
-  public void onRelayed(ExtensionMessage message) {
-    relay.receive(message, this::listGroups);
+  public void onStatusRequest(StatusRequest request) {
+    relay.onRequest(request, this::listGroups);
+  }
+
+  public void onStatusResponse(StatusResponse response) {
+    relay.onResponse(response);
   }
 
   private void listGroupsOf(

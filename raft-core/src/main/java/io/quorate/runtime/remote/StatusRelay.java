@@ -3,10 +3,9 @@ package io.quorate.runtime.remote;
 
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientResponse;
-import io.quorate.client.RelayedStatus;
-import io.quorate.message.ExtensionMessage;
 import io.quorate.message.Message;
-import io.quorate.model.Bytes;
+import io.quorate.message.ServerMessage.StatusRequest;
+import io.quorate.message.ServerMessage.StatusResponse;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.text.Failures;
@@ -88,7 +87,7 @@ public final class StatusRelay implements Workers.Handler<Runnable> {
       // The client's fields stay here, because they can have any size.
       var bare = new ClientRequest(
           request.group(), request.timeoutMillis(), request.action(), Fields.NONE);
-      send(member, RelayedStatus.QUESTION, number, bare.toBytes());
+      sender.accept(List.of(new StatusRequest(self, member, number, bare.toBytes())));
     }
   }
 
@@ -110,25 +109,31 @@ public final class StatusRelay implements Workers.Handler<Runnable> {
     return lastNumber;
   }
 
-  /** Handles a question or an answer of another server. */
-  void receive(ExtensionMessage message, Pages pages) {
+  void onResponse(StatusResponse message) {
+    try {
+      end(message.number(), message.from(), ClientResponse.fromBytes(message.response()));
+    } catch (IllegalArgumentException e) {
+      drop(message, e);
+    }
+  }
+
+  void onRequest(StatusRequest message, Pages pages) {
     NodeId from = message.from();
     try {
-      RelayedStatus relayed = RelayedStatus.of(message);
-      if (message.kind() == RelayedStatus.ANSWER) {
-        end(relayed.number(), from, ClientResponse.fromBytes(relayed.content()));
-        return;
-      }
-      ClientRequest request = ClientRequest.fromBytes(relayed.content());
+      ClientRequest request = ClientRequest.fromBytes(message.request());
       if (request.action() instanceof ClientRequest.ListGroupsOf list && admit(from)) {
         pages.list(request, Math.min(list.limit(), MAX_GROUPS), page -> {
           release(from);
-          send(from, RelayedStatus.ANSWER, relayed.number(), page.toBytes());
+          sender.accept(List.of(new StatusResponse(self, from, message.number(), page.toBytes())));
         });
       }
     } catch (IllegalArgumentException e) {
-      LOG.debug("{}: dropped a relayed status from {}: {}", self, from, e.getMessage());
+      drop(message, e);
     }
+  }
+
+  private void drop(Message message, IllegalArgumentException why) {
+    LOG.debug("{}: dropped a relayed status from {}: {}", self, message.from(), why.getMessage());
   }
 
   private synchronized boolean admit(NodeId asker) {
@@ -139,10 +144,6 @@ public final class StatusRelay implements Workers.Handler<Runnable> {
 
   private synchronized void release(NodeId asker) {
     askers.remove(asker);
-  }
-
-  private void send(NodeId to, int kind, long number, Bytes content) {
-    sender.accept(List.of(new RelayedStatus(number, content).toMessage(self, to, kind)));
   }
 
   private void end(long number, NodeId member, ClientResponse response) {

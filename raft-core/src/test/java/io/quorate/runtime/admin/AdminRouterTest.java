@@ -219,7 +219,13 @@ class AdminRouterTest {
   private static AdminRequest toLeader(
       SteppedNode leader, NodeId from, long number, MembershipChange change) {
     return new AdminRequest(
-        LogId.FIRST, from, A, leader.node.status().term(), number, new ChangeMembers(change));
+        LogId.FIRST,
+        from,
+        A,
+        leader.node.status().term(),
+        number,
+        false,
+        new ChangeMembers(change));
   }
 
   /** Delivers a request and lets the followers acknowledge everything. Returns the outcomes. */
@@ -322,7 +328,7 @@ class AdminRouterTest {
     SteppedNode leader = new SteppedNode(A, B, C).leading();
     MembershipChange change = MembershipChange.NONE.remove(C);
     AdminRequest old = new AdminRequest(
-        LogId.FIRST, B, A, leader.node.status().term() - 1, 1, new ChangeMembers(change));
+        LogId.FIRST, B, A, leader.node.status().term() - 1, 1, false, new ChangeMembers(change));
 
     assertThat(deliver(leader, toLeader(leader, D, 1, change))).isEmpty();
     assertThat(deliver(leader, old)).isEmpty();

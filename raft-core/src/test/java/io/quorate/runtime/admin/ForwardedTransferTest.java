@@ -41,7 +41,8 @@ class ForwardedTransferTest {
    * Returns the servers that the node tells to campaign.
    */
   private static List<NodeId> requestTransfer(SteppedNode node, long term) {
-    node.transport.deliver(new AdminRequest(LogId.FIRST, B, A, term, 7, new TransferLeadership(C)));
+    node.transport.deliver(
+        new AdminRequest(LogId.FIRST, B, A, term, 7, false, new TransferLeadership(C)));
     List<NodeId> targets = new ArrayList<>();
     for (int round = 0; round < 4; round++) {
       node.workers.pass(STEP);

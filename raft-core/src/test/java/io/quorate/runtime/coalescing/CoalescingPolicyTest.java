@@ -10,13 +10,12 @@ import io.quorate.RaftNode;
 import io.quorate.ReadConsistency;
 import io.quorate.core.api.Effect;
 import io.quorate.message.AppendEntries;
-import io.quorate.message.ExtensionMessage;
+import io.quorate.message.CheckMessage.CommitDelay;
 import io.quorate.message.Message;
+import io.quorate.message.ReadIndex;
 import io.quorate.message.ReadIndexResponse;
 import io.quorate.message.RequestVoteResponse;
 import io.quorate.message.TimeoutNow;
-import io.quorate.message.extension.PatienceMessage;
-import io.quorate.message.extension.ReadQuestion;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;
@@ -65,8 +64,8 @@ class CoalescingPolicyTest {
         new AppendEntries(LogId.FIRST, B, A, 1, 1, EntryId.NONE, List.of(), 0, 0));
     server.workers.runAll();
     for (Message message : server.transport.takeSent()) {
-      if (ReadQuestion.isIn(message)) {
-        long request = ReadQuestion.of((ExtensionMessage) message).request();
+      if (message instanceof ReadIndex question) {
+        long request = question.request();
         server.transport.deliver(new ReadIndexResponse(LogId.FIRST, B, A, 1, request, 0));
       }
     }
@@ -92,7 +91,7 @@ class CoalescingPolicyTest {
         .filter(Effect.SendCheck.class::isInstance)
         .map(effect -> ((Effect.SendCheck) effect).message())
         .filter(message -> message.group().equals(GroupId.FIRST))
-        .map(message -> PatienceMessage.of(message).delayNanos())
+        .map(message -> ((CommitDelay) message).delayNanos())
         .toList();
   }
 

@@ -14,7 +14,9 @@ import io.quorate.Codec;
 import io.quorate.RaftNode;
 import io.quorate.StateMachine;
 import io.quorate.memory.MemoryLogStorage;
-import io.quorate.message.ExtensionMessage;
+import io.quorate.message.ServerMessage;
+import io.quorate.message.ServerMessage.Ping;
+import io.quorate.message.ServerMessage.PingResponse;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;
@@ -23,7 +25,6 @@ import io.quorate.model.LogEntry;
 import io.quorate.runtime.FakeTransport;
 import io.quorate.runtime.SteppedNode;
 import io.quorate.spi.LogStorage;
-import io.quorate.wire.ExtensionKinds;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.List;
@@ -36,17 +37,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A node beside a member, a transport or a log with which it cannot work. */
 @NullMarked
 class IncompatibleMemberTest {
-  private static final long PREVIEW_9 = 0x1_1C7F;
-  private static final long PREVIEW_10 = 0x3_1C7F;
-  private static final long PREVIEW_10_UNFINISHED = 0x7_1C7F;
+  private static final int TOO_OLD = Ping.LAST_PROTOCOL - 1;
 
   private final SteppedNode node = new SteppedNode(A, B, C);
 
-  @ParameterizedTest
-  @ValueSource(longs = {PREVIEW_9, 0x7F})
+  @Test
   @DisplayName("a member of preview 9 or earlier gets only pings, and the finding names the way")
-  void refused(long features) {
-    ping(features);
+  void refused() {
+    ping(TOO_OLD);
     assertThat(findings()).singleElement().satisfies(finding -> {
       assertThat(finding.server()).isEqualTo(B);
       assertThat(finding.problem()).isEqualTo("a refuses b, whose release is too old.");
@@ -57,30 +55,29 @@ class IncompatibleMemberTest {
     assertThat(node.node.status().lastIndex()).isZero();
     node.transport.takeSent();
     for (int i = 0; i < 5; i++) {
-      ping(features);
+      ping(TOO_OLD);
       node.workers.pass(INTERVAL_NANOS);
     }
     assertThat(node.transport.takeSent())
-        .anyMatch(sent -> sent.to().equals(C) && !(sent instanceof ExtensionMessage))
+        .anyMatch(sent -> sent.to().equals(C) && !(sent instanceof ServerMessage))
         .filteredOn(sent -> sent.to().equals(B))
         .isNotEmpty()
-        .allMatch(ExtensionMessage.class::isInstance);
+        .allMatch(sent -> sent instanceof Ping || sent instanceof PingResponse);
   }
 
   @Test
-  @DisplayName("a ping gets the answer that a server of preview 10 would give")
-  void ownFeatures() {
-    ping(PREVIEW_10);
-    assertThat(node.transport.takeSent())
-        .contains(new Ping(0, PREVIEW_10).toMessage(A, B, ExtensionKinds.PING_ANSWER));
+  @DisplayName("the answer to a ping names the protocol of this release")
+  void ownProtocol() {
+    ping(Ping.LAST_PROTOCOL);
+    assertThat(node.transport.takeSent()).contains(new PingResponse(A, B, 0, Ping.PROTOCOL));
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {PREVIEW_10, PREVIEW_10_UNFINISHED})
+  @ValueSource(ints = {Ping.LAST_PROTOCOL, Ping.PROTOCOL, Ping.PROTOCOL + 1})
   @DisplayName("the refusal ends as soon as the member runs preview 10")
-  void upgraded(long features) {
-    ping(PREVIEW_9);
-    ping(features);
+  void upgraded(int protocol) {
+    ping(TOO_OLD);
+    ping(protocol);
     append();
     assertThat(node.takeAcknowledged()).isNotEmpty();
     assertThat(findings()).isEmpty();
@@ -89,7 +86,7 @@ class IncompatibleMemberTest {
   @Test
   @DisplayName("a member that is silent is not refused, whatever it has said before")
   void silent() {
-    ping(PREVIEW_9);
+    ping(TOO_OLD);
     node.workers.pass(VALID_NANOS + INTERVAL_NANOS);
     assertThat(findings()).isEmpty();
     node.workers.pass(2 * ROUNDS_WITHOUT_PING * INTERVAL_NANOS);
@@ -101,18 +98,18 @@ class IncompatibleMemberTest {
   void droppedPings() {
     followWithoutPings();
     assertThat(findings()).singleElement().satisfies(finding -> {
-      assertThat(finding.problem()).contains("no ExtensionMessage");
+      assertThat(finding.problem()).contains("no pings");
       assertThat(finding.advice()).contains("to preview 10 first");
     });
     assertThat(node.node.status().lastIndex()).isOne();
-    ping(Ping.OWN);
+    ping(Ping.PROTOCOL);
     assertThat(findings()).isEmpty();
   }
 
   @Test
   @DisplayName("a link that holds back the later pings is no incompatible transport")
   void congestedLink() {
-    ping(Ping.OWN);
+    ping(Ping.PROTOCOL);
     followWithoutPings();
     assertThat(findings()).isEmpty();
   }
@@ -146,9 +143,9 @@ class IncompatibleMemberTest {
     node.workers.runAll();
   }
 
-  private void ping(long features) {
+  private void ping(int protocol) {
     node.workers.runAll();
-    node.transport.deliver(new Ping(0, features).toMessage(B, A, ExtensionKinds.PING));
+    node.transport.deliver(new Ping(B, A, 0, protocol));
     node.workers.runAll();
   }
 

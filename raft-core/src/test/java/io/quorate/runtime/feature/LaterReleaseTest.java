@@ -21,7 +21,6 @@ import io.quorate.fixtures.FaultyStorage;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.message.AdminRequest;
 import io.quorate.message.AdminResponse;
-import io.quorate.message.ExtensionMessage;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;
@@ -29,9 +28,7 @@ import io.quorate.model.EntryKind;
 import io.quorate.model.GroupId;
 import io.quorate.model.HardState;
 import io.quorate.model.LogEntry;
-import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
-import io.quorate.model.RaftRole;
 import io.quorate.model.RecoveredLog;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.model.UnknownFormatException;
@@ -108,17 +105,6 @@ class LaterReleaseTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> AdminRequest.Operation.fromBytes(with(REQUIRED, operation.toBytes())))
         .withMessageContaining("1007");
-  }
-
-  @Test
-  @DisplayName("an unknown kind of message changes nothing, whatever its term")
-  void unknownMessage() {
-    SteppedNode node = new SteppedNode(A, B, C).leading();
-    long term = node.node.status().term();
-    node.transport.deliver(new ExtensionMessage(LogId.FIRST, B, A, term + 1, 77, Bytes.EMPTY));
-    node.workers.runAll();
-    assertThat(node.node.status().role()).isEqualTo(RaftRole.LEADER);
-    assertThat(node.node.status().term()).isEqualTo(term);
   }
 
   @Test

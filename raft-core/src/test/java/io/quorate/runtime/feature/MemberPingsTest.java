@@ -8,20 +8,16 @@ import static io.quorate.runtime.feature.MemberPings.INTERVAL_NANOS;
 import static io.quorate.runtime.feature.PingedMember.VALID_NANOS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.message.ExtensionMessage;
 import io.quorate.message.Message;
-import io.quorate.model.Bytes;
+import io.quorate.message.ServerMessage.Ping;
+import io.quorate.message.ServerMessage.PingResponse;
 import io.quorate.model.GroupId;
-import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.FakeTransport;
 import io.quorate.runtime.SteppedWorkers;
 import io.quorate.runtime.feature.MemberPings.Ended;
 import io.quorate.runtime.feature.MemberPings.Members;
 import io.quorate.runtime.network.MessageSender;
-import io.quorate.wire.ExtensionKinds;
-import io.quorate.wire.Fields;
-import io.quorate.wire.WireWriter;
 import java.util.AbstractList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -118,23 +114,8 @@ class MemberPingsTest {
     assertThat(List.of(stranger, B, C)).noneMatch(pings::answers);
   }
 
-  @Test
-  @DisplayName("answers a later release in frozen bytes, and ignores what it cannot read")
-  void answersLaterRelease() {
-    transport.takeSent();
-    WireWriter question = new WireWriter().putLong(5).putLong(-1);
-    Bytes later = Fields.NONE.with(1, Bytes.utf8("later")).writeTo(question).toBytes();
-    pings.passes(new ExtensionMessage(LogId.OF_SERVER, B, A, 0, 1, later.until(3)));
-    pings.passes(new ExtensionMessage(LogId.OF_SERVER, B, A, 0, 3, later));
-    pings.passes(new ExtensionMessage(LogId.OF_SERVER, B, A, 0, 1, later));
-    workers.runAll();
-    Bytes answer = new WireWriter().putLong(5).putLong(0x3_1C7F).putInt(0).toBytes();
-    assertThat(transport.takeSent())
-        .containsExactly(new ExtensionMessage(LogId.OF_SERVER, A, B, 0, 2, answer));
-  }
-
   private void answer(NodeId from, long askedAt) {
-    pings.passes(new Ping(askedAt, Ping.OWN).toMessage(from, A, ExtensionKinds.PING_ANSWER));
+    pings.onResponse(new PingResponse(from, A, askedAt, Ping.PROTOCOL));
     workers.runAll();
   }
 }

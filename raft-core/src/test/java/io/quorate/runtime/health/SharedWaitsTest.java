@@ -3,8 +3,10 @@ package io.quorate.runtime.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.message.extension.WaitMessage;
-import io.quorate.message.extension.WaitMessage.Signal;
+import io.quorate.message.CheckMessage.Wait;
+import io.quorate.message.CheckMessage.Wait.Signal;
+import io.quorate.message.CoreMessage.Replaced;
+import io.quorate.message.Message;
 import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
 import java.util.stream.Stream;
@@ -34,13 +36,18 @@ class SharedWaitsTest {
   @Test
   void announcesReplacementsOnlyWhileAllGroupsAreCalm() {
     waits.onGroupSlow(0);
+    Message news = new Replaced(LogId.FIRST, B, A, 1);
 
-    assertThat(admittedOfThousand(Signal.REPLACED, 500_000_000)).isZero();
-    assertThat(admittedOfThousand(Signal.REPLACED, 1_000_000_000)).isEqualTo(100);
+    assertThat(admittedOfThousand(news, 500_000_000)).isZero();
+    assertThat(admittedOfThousand(news, 1_000_000_000)).isEqualTo(100);
   }
 
-  private long admittedOfThousand(Signal type, long now) {
-    return Stream.generate(() -> new WaitMessage(type, 0, 0).toMessage(LogId.FIRST, B, A, 1))
+  private long admittedOfThousand(Signal signal, long now) {
+    return admittedOfThousand(new Wait(LogId.FIRST, B, A, 1, signal, 0, 0), now);
+  }
+
+  private long admittedOfThousand(Message sent, long now) {
+    return Stream.generate(() -> sent)
         .limit(1000)
         .filter(message -> waits.admits(message, now))
         .count();

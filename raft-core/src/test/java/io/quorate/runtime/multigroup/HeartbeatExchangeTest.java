@@ -48,8 +48,8 @@ class HeartbeatExchangeTest {
       followed::add);
 
   private void heartbeat(long life, List<Change> changes, long last, long heard) {
-    exchange.handle(List.of(
-        new HeartbeatExchange.Heard(new ServerHeartbeat(B, A, life, changes, last, heard, 0, 0))));
+    exchange.handle(List.of(new HeartbeatExchange.Heard(
+        new ServerHeartbeat(B, A, life, changes, last, heard, 0, 0, false))));
   }
 
   /** Returns the next heartbeat to the other server. */
@@ -188,7 +188,7 @@ class HeartbeatExchangeTest {
         new HeartbeatExchange.Members(FIRST, List.of(A, B)),
         new HeartbeatExchange.Spread(SpreadRule.BY_PRIORITY)));
     assertThat(followed).containsExactly(SpreadRule.BY_PRIORITY);
-    assertThat(nextHeartbeat().spreadRequest()).isNegative();
+    assertThat(nextHeartbeat().byPriority()).isTrue();
   }
 
   @Test

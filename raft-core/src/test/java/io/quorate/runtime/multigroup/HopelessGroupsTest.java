@@ -48,7 +48,8 @@ class HopelessGroupsTest {
   private List<Long> askedWithin(long millis) {
     server.transport.takeSent();
     for (long passed = 0; passed < millis; passed += STEP_MILLIS) {
-      server.transport.deliver(new ServerHeartbeat(B, A, 1, List.copyOf(onB), onB.size(), 0, 0, 0));
+      server.transport.deliver(
+          new ServerHeartbeat(B, A, 1, List.copyOf(onB), onB.size(), 0, 0, 0, false));
       // All deadlines of a step pass together, which is much faster.
       server.workers.stall(Duration.ofMillis(STEP_MILLIS).toNanos());
       server.workers.runAll();

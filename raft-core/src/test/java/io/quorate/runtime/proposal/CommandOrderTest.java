@@ -10,7 +10,6 @@ import io.quorate.Applied;
 import io.quorate.NotLeaderException;
 import io.quorate.OverloadedException;
 import io.quorate.RaftConfig;
-import io.quorate.core.api.WireSentinels;
 import io.quorate.fixtures.FaultyStorage;
 import io.quorate.message.Propose;
 import io.quorate.message.ProposeResponse;
@@ -39,7 +38,7 @@ class CommandOrderTest extends PlayedLeader {
   }
 
   private static boolean isChained(Propose message) {
-    return WireSentinels.unchained(message.request()) != message.request();
+    return message.chained();
   }
 
   private List<String> forwardedAfter(long nanos) {
@@ -195,20 +194,26 @@ class CommandOrderTest extends PlayedLeader {
   @DisplayName("a leader appends a chained message only behind the one before")
   void leaderChecks() {
     node.leading();
-    long step = WireSentinels.PROPOSE_STEP;
-    assertThat(resultOf(step)).isEqualTo(Result.APPENDED);
-    assertThat(resultOf(WireSentinels.chained(2 * step))).isEqualTo(Result.APPENDED);
-    assertThat(resultOf(WireSentinels.chained(4 * step))).isEqualTo(Result.REFUSED);
-    assertThat(resultOf(WireSentinels.chained(5 * step))).isEqualTo(Result.REFUSED);
-    for (long number = 7 * step; number < 10 * step; number += 3) {
-      assertThat(resultOf(number)).as("unchained, with losses").isEqualTo(Result.APPENDED);
+    assertThat(resultOf(1, false)).isEqualTo(Result.APPENDED);
+    assertThat(resultOf(2, true)).isEqualTo(Result.APPENDED);
+    assertThat(resultOf(4, true)).isEqualTo(Result.REFUSED);
+    assertThat(resultOf(5, true)).isEqualTo(Result.REFUSED);
+    for (long number = 7; number < 20; number += 3) {
+      assertThat(resultOf(number, false)).as("unchained, with losses").isEqualTo(Result.APPENDED);
     }
   }
 
-  private Result resultOf(long number) {
+  private Result resultOf(long number, boolean chained) {
     long own = node.node.status().term();
     node.transport.deliver(new Propose(
-        LogId.FIRST, B, A, own, number, EntryKind.SESSION_COMMAND, List.of(Bytes.utf8("x"))));
+        LogId.FIRST,
+        B,
+        A,
+        own,
+        number,
+        chained,
+        EntryKind.SESSION_COMMAND,
+        List.of(Bytes.utf8("x"))));
     return sent(ProposeResponse.class).get(0).result();
   }
 }

@@ -29,6 +29,7 @@ class FormerSendersTest {
         A,
         term,
         number,
+        false,
         EntryKind.SESSION_COMMAND,
         List.of(Bytes.utf8("x"))));
     node.workers.runAll();

@@ -304,6 +304,7 @@ class ForwardingTest extends PlayedLeader {
         A,
         term,
         1,
+        false,
         EntryKind.SESSION_COMMAND,
         List.of(Bytes.utf8("x"), Bytes.utf8("y")));
   }

@@ -164,6 +164,7 @@ class UrgentCommandsTest {
         A,
         node.node.status().term(),
         ++request,
+        false,
         EntryKind.SESSION_COMMAND,
         Stream.of(commands).map(UrgentCommandsTest::numbered).toList()));
   }

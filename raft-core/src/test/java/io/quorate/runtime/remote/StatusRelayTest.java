@@ -5,12 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientResponse;
-import io.quorate.client.RelayedStatus;
-import io.quorate.message.ExtensionMessage;
 import io.quorate.message.Message;
+import io.quorate.message.ServerMessage.StatusRequest;
+import io.quorate.message.ServerMessage.StatusResponse;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
-import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.SteppedWorkers;
 import java.util.ArrayList;
@@ -41,8 +40,8 @@ class StatusRelayTest {
 
   private void answerAs(NodeId server) {
     new StatusRelay(server, workers, sent::addAll, _ -> true)
-        .receive((ExtensionMessage) sent.get(0), PAGES);
-    a.receive((ExtensionMessage) sent.getLast(), PAGES);
+        .onRequest((StatusRequest) sent.get(0), PAGES);
+    a.onResponse((StatusResponse) sent.getLast());
   }
 
   @Test
@@ -50,8 +49,7 @@ class StatusRelayTest {
   void answersOnce() {
     ask(B);
     answerAs(C);
-    a.receive(
-        new ExtensionMessage(LogId.OF_SERVER, B, A, 0, RelayedStatus.ANSWER, Bytes.EMPTY), PAGES);
+    a.onResponse(new StatusResponse(B, A, ((StatusRequest) sent.get(0)).number(), Bytes.EMPTY));
     assertThat(answers).isEmpty();
 
     answerAs(B);
@@ -90,17 +88,17 @@ class StatusRelayTest {
   @DisplayName("the questions of one server leave room for those of the others")
   void slowPages() {
     ask(B);
-    var question = RelayedStatus.of((ExtensionMessage) sent.get(0));
+    Bytes question = ((StatusRequest) sent.get(0)).request();
     List<Consumer<ClientResponse>> waiting = new ArrayList<>();
     StatusRelay.Pages slow = (request, limit, responder) -> waiting.add(responder);
     for (int i = 0; i < 100; i++) {
-      a.receive(question.toMessage(B, A, RelayedStatus.QUESTION), slow);
+      a.onRequest(new StatusRequest(B, A, 1, question), slow);
     }
     assertThat(waiting).hasSize(StatusRelay.MAX_OPEN_PER_MEMBER);
 
-    a.receive(question.toMessage(C, A, RelayedStatus.QUESTION), slow);
+    a.onRequest(new StatusRequest(C, A, 1, question), slow);
     waiting.get(0).accept(ClientResponse.of(ClientResponse.Outcome.DONE, ""));
-    a.receive(question.toMessage(B, A, RelayedStatus.QUESTION), slow);
+    a.onRequest(new StatusRequest(B, A, 1, question), slow);
     assertThat(waiting).hasSize(StatusRelay.MAX_OPEN_PER_MEMBER + 2);
   }
 }

@@ -45,8 +45,8 @@ final class PatternSwitchTest {
       "HeartbeatExchange.handle",
       // The first messages, which a server exchanges before it is ready.
       "Receiving.receiveOfCurrentTerm",
-      "MessageEncoder.putComponents",
-      "HeaderWriter.setContent");
+      "MessageEncoder.put",
+      "MessageRouter.receive");
 
   @Test
   void aServerHasOnlyTheSwitchesThatEachStartLinks() throws IOException {

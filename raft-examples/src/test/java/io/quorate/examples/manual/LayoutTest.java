@@ -62,10 +62,7 @@ class LayoutTest {
   void verdicts() {
     assertThat(containing("(class|enum|interface|record) Verdict\\b"))
         .map(name -> name.replaceFirst(".*/io/quorate/", ""))
-        .containsExactlyInAnyOrder(
-            "message/extension/StateCheck.java",
-            "model/ClusterView.java",
-            "testing/history/Verdict.java");
+        .containsExactlyInAnyOrder("model/ClusterView.java", "testing/history/Verdict.java");
   }
 
   private static List<String> containing(String regex) {

@@ -40,13 +40,23 @@ class ArchitectureTest {
     allow("properties");
     allow("codec");
     allow("cluster");
+    allow("preview10", "codec");
     allow("settings", "codec");
     allow("connection", "codec");
     allow("threads", "libraries", "settings");
     allow("events", "codec", "connection", "settings");
     allow("tls", "codec", "connection", "settings", "threads");
     allow("handshake", "cluster", "codec", "connection", "events", "settings", "threads", "tls");
-    allow("peer", "handshake", "cluster", "codec", "connection", "events", "settings", "threads");
+    allow(
+        "peer",
+        "preview10",
+        "handshake",
+        "cluster",
+        "codec",
+        "connection",
+        "events",
+        "settings",
+        "threads");
     allow(
         "server",
         "peer",
@@ -145,7 +155,7 @@ class ArchitectureTest {
         .run(writer, writer, "-verbose:class", "-filter:none", classes.toString());
     assertThat(exitCode).as("%s", output).isZero();
 
-    String ours = Pattern.quote(ROOT) + "\\.(?!proto\\.)((?:[a-z]+\\.)*[A-Z]\\w*)\\S*";
+    String ours = Pattern.quote(ROOT) + "\\.(?!proto\\.)((?:[a-z][a-z0-9]*\\.)*[A-Z]\\w*)\\S*";
     Matcher edge =
         Pattern.compile("(?m)^ +" + ours + " +-> (?:" + ours + ")?").matcher(output.toString());
     Map<String, Set<String>> uses = new TreeMap<>();

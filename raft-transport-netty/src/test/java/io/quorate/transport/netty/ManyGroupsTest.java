@@ -15,7 +15,6 @@ import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.codec.Frame;
 import io.quorate.transport.netty.codec.FrameType;
-import io.quorate.transport.netty.codec.MessageFrames;
 import io.quorate.transport.netty.codec.Wire;
 import io.quorate.transport.netty.fixtures.FreePorts;
 import io.quorate.transport.netty.fixtures.LeaksFail;
@@ -90,8 +89,8 @@ class ManyGroupsTest {
         a.send(List.of(message(A, B, OLD), message(A, B, NEW)));
 
         Frame next = b.read();
-        assertThat(next.type()).isEqualTo(FrameType.MESSAGE);
-        assertThat(MessageFrames.decode(next, A, B)).isEqualTo(message(A, B, NEW));
+        assertThat(next.type()).isEqualTo(FrameType.MESSAGES);
+        assertThat(Wire.messages(next, A, B)).containsExactly(message(A, B, NEW));
         // The next connection could have a proof.
         assertThat(b.isClosedByOther()).isTrue();
       }
@@ -116,7 +115,7 @@ class ManyGroupsTest {
                 .build());
         stranger.send(Wire.encode(message(A, B, OLD)));
         stranger.send(Wire.encode(new ServerHeartbeat(
-            A, B, 1, List.of(new ServerHeartbeat.Change(OLD, true)), 1, 0, 5, 0)));
+            A, B, 1, List.of(new ServerHeartbeat.Change(OLD, true)), 1, 0, 5, 0, false)));
         stranger.send(Wire.encode(message(A, B, NEW)));
         assertThat(recorderOfB.nextMessage()).isEqualTo(message(A, B, NEW));
       }

@@ -7,8 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.message.Message;
+import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
+import io.quorate.transport.netty.codec.Batch;
+import io.quorate.transport.netty.codec.BytesPayload;
 import io.quorate.transport.netty.codec.Frame;
 import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.codec.Wire;
@@ -265,8 +268,11 @@ class NettyTransportTest {
   void skipsTheUnknown() throws Exception {
     try (NettyTransport b = start(B, FreePorts.next(), A, FreePorts.next(), recorderOfB);
         RawEnd end = connectedNode(b)) {
-      end.send(FrameType.MESSAGE, MessageHeader.getDefaultInstance());
-      end.send(FrameType.MESSAGE, MessageHeader.newBuilder().setGroup(-1).build());
+      end.send(FrameType.OLD_MESSAGE, MessageHeader.getDefaultInstance());
+      end.send(FrameType.OLD_MESSAGE, MessageHeader.newBuilder().setGroup(-1).build());
+      end.send(Wire.encode(
+          FrameType.MESSAGES, Batch.HEADER, new BytesPayload(Bytes.wrap(new byte[] {0, 0, 0, 1, 99
+          }))));
       end.send(FrameType.RESPONSE, Hello.getDefaultInstance());
       end.send(Wire.encode(vote(A, B, 1)));
       assertThat(recorderOfB.nextMessage()).isEqualTo(vote(A, B, 1));

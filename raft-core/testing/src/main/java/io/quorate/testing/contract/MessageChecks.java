@@ -42,11 +42,6 @@ final class MessageChecks {
     carry(SampleMessages.ofEveryType(B, A), b, a);
   }
 
-  static void carriesExtensions(TransportRig rig) throws Exception {
-    Station a = rig.start(A);
-    carry(SampleMessages.withExtensions(A, B), a, rig.start(B));
-  }
-
   /**
    * Sends each sample within the declared limit until it arrives, and names a field that has
    * changed.

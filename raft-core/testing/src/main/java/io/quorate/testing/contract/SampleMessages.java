@@ -13,10 +13,21 @@ import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.AppendEntriesResponse.Accepted;
 import io.quorate.message.AppendEntriesResponse.Refused;
+import io.quorate.message.CheckMessage.BacklogRequest;
+import io.quorate.message.CheckMessage.BacklogResponse;
+import io.quorate.message.CheckMessage.BacklogResponse.Backlogs;
+import io.quorate.message.CheckMessage.CommitDelay;
+import io.quorate.message.CheckMessage.DigestReport;
+import io.quorate.message.CheckMessage.DigestVerdict;
+import io.quorate.message.CheckMessage.Wait;
 import io.quorate.message.CopiedEntries;
 import io.quorate.message.CopyEntries;
-import io.quorate.message.ExtensionMessage;
+import io.quorate.message.CoreMessage.Call;
+import io.quorate.message.CoreMessage.Removed;
+import io.quorate.message.CoreMessage.Replaced;
+import io.quorate.message.CoreMessage.WakeUp;
 import io.quorate.message.FollowerReport;
+import io.quorate.message.ForwardingMessage.Overloaded;
 import io.quorate.message.InstallSnapshot;
 import io.quorate.message.InstallSnapshotResponse;
 import io.quorate.message.Message;
@@ -28,9 +39,16 @@ import io.quorate.message.ReadIndex;
 import io.quorate.message.ReadIndexResponse;
 import io.quorate.message.RequestVote;
 import io.quorate.message.RequestVoteResponse;
+import io.quorate.message.Ruling;
 import io.quorate.message.SeedReport;
 import io.quorate.message.ServerHeartbeat;
 import io.quorate.message.ServerHeartbeat.Change;
+import io.quorate.message.ServerMessage.GroupDataRequest;
+import io.quorate.message.ServerMessage.GroupDataResponse;
+import io.quorate.message.ServerMessage.Ping;
+import io.quorate.message.ServerMessage.PingResponse;
+import io.quorate.message.ServerMessage.StatusRequest;
+import io.quorate.message.ServerMessage.StatusResponse;
 import io.quorate.message.SnapshotChunk;
 import io.quorate.message.SnapshotChunkResponse;
 import io.quorate.message.TimeoutNow;
@@ -51,6 +69,7 @@ import io.quorate.model.SnapshotMetadata;
 import io.quorate.model.StateDigest;
 import io.quorate.model.internal.CommandOutcome;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -70,8 +89,7 @@ public final class SampleMessages {
 
   /**
    * Returns messages of every type, with the least and the greatest value of each field. There is
-   * no {@link InstallSnapshot}, because a transport sends its chunks instead. The extensions are in
-   * {@link #withExtensions}.
+   * no {@link InstallSnapshot}, because a transport sends its chunks instead.
    */
   public static List<Message> ofEveryType(NodeId from, NodeId to) {
     List<Message> samples = new ArrayList<>();
@@ -79,28 +97,42 @@ public final class SampleMessages {
     samples.addAll(ofReplication(from, to));
     samples.addAll(ofSnapshots(from, to));
     samples.addAll(ofOtherTypes(from, to));
-    for (Class<?> type : Message.class.getPermittedSubclasses()) {
-      if (type != InstallSnapshot.class
-          && type != ExtensionMessage.class
-          && samples.stream().noneMatch(type::isInstance)) {
-        throw new AssertionError("add a sample of " + type.getSimpleName());
-      }
+    samples.addAll(ofChecks(from, to));
+    samples.addAll(ofServers(from, to));
+    return samples;
+  }
+
+  private static List<Message> ofChecks(NodeId from, NodeId to) {
+    long max = Message.MAX_COUNT;
+    Ruling ruling = new Ruling(new StateDigest(max, -1), Ruling.Blame.RESTARTED);
+    List<Message> samples = new ArrayList<>(List.of(
+        new DigestReport(LogId.FIRST, from, to, 1, Ruling.NONE, StateDigest.NONE, false),
+        new DigestReport(LAST_LOG, from, to, max, ruling, new StateDigest(2, 3), true),
+        new DigestVerdict(LogId.FIRST, from, to, 1, Ruling.NONE, 0, true, false),
+        new DigestVerdict(LAST_LOG, from, to, max, ruling, max, false, true),
+        new BacklogRequest(LAST_LOG, from, to, max),
+        new BacklogResponse(LAST_LOG, from, to, max, new Backlogs(max, 0)),
+        new CommitDelay(LAST_LOG, from, to, max, max)));
+    for (Wait.Signal signal : Wait.Signal.values()) {
+      samples.add(
+          new Wait(new LogId(LAST_GROUP, Fork.NONE), from, to, max, signal, Long.MIN_VALUE, max));
     }
     return samples;
   }
 
-  /** Returns extension messages, and messages with extension entries. */
-  public static List<Message> withExtensions(NodeId from, NodeId to) {
-    long max = Message.MAX_COUNT;
-    List<LogEntry> entries =
-        List.of(new LogEntry(1, 1, 2, EntryKind.EXTENSION, Bytes.utf8("later")));
+  private static List<Message> ofServers(NodeId from, NodeId to) {
     return List.of(
-        new ExtensionMessage(LogId.OF_SERVER, from, to, 0, 0, Bytes.EMPTY),
-        new ExtensionMessage(LAST_LOG, from, to, max, Integer.MIN_VALUE, Bytes.utf8("later")),
-        new ExtensionMessage(
-            LogId.FIRST, from, to, 1, Integer.MAX_VALUE, Bytes.wrap(pattern(1, CHUNK_BYTES))),
-        new AppendEntries(LogId.FIRST, from, to, 1, 1, EntryId.NONE, entries, 0, 0),
-        new CopiedEntries(LogId.FIRST, from, to, 1, EntryId.NONE, entries));
+        new Ping(from, to, Long.MIN_VALUE, Ping.PROTOCOL),
+        new PingResponse(from, to, Long.MAX_VALUE, Ping.PROTOCOL),
+        new StatusRequest(from, to, 0, Bytes.EMPTY),
+        new StatusResponse(from, to, Long.MAX_VALUE, Bytes.wrap(pattern(1, CHUNK_BYTES))),
+        new GroupDataRequest(from, to, List.of(GroupId.FIRST, LAST_GROUP)),
+        new GroupDataResponse(
+            from,
+            to,
+            Arrays.stream(GroupDataResponse.State.values())
+                .map(state -> new GroupDataResponse.Group(LAST_GROUP, state))
+                .toList()));
   }
 
   private static List<Message> ofVoting(NodeId from, NodeId to) {
@@ -112,6 +144,10 @@ public final class SampleMessages {
         new PreVoteResponse(log, from, to, 0, false, 0, 0),
         new PreVoteResponse(LAST_LOG, from, to, max, true, max, max),
         new PreVoteResponse(log, from, to, 1, false, Long.MIN_VALUE, 7),
+        new PreVoteResponse(log, from, to, 1, true, 1, 0, max),
+        new WakeUp(LAST_LOG, from, to, max, Long.MIN_VALUE),
+        new Removed(LAST_LOG, from, to, max, Long.MIN_VALUE, max),
+        new Replaced(LAST_LOG, from, to, max),
         new RequestVote(log, from, to, 1, EntryId.NONE, false),
         new RequestVote(LAST_LOG, from, to, max, LAST_ENTRY, true),
         new RequestVoteResponse(log, from, to, 0, false, 0),
@@ -121,7 +157,11 @@ public final class SampleMessages {
   private static List<Message> ofReplication(NodeId from, NodeId to) {
     LogId log = LogId.FIRST;
     long max = Message.MAX_COUNT;
+    List<LogEntry> extension =
+        List.of(new LogEntry(1, 1, 2, EntryKind.EXTENSION, Bytes.utf8("later")));
     return List.of(
+        new AppendEntries(log, from, to, 1, 1, EntryId.NONE, extension, 0, 0),
+        new CopiedEntries(log, from, to, 1, EntryId.NONE, extension),
         new AppendEntries(log, from, to, 1, 0, EntryId.NONE, List.of(), 0, 0),
         new AppendEntries(LAST_LOG, from, to, max, max, LAST_ENTRY, List.of(), max, max, true),
         new AppendEntries(log, from, to, max, 1, EntryId.NONE, entriesOfEveryKind(), 2, 3),
@@ -178,10 +218,11 @@ public final class SampleMessages {
   private static List<Message> ofOtherTypes(NodeId from, NodeId to) {
     LogId log = LogId.FIRST;
     long max = Message.MAX_COUNT;
+    long lastRequest = Propose.firstRequest(1 << 30);
     return List.of(
         new SeedReport(log, from, to, 0, ClusterConfiguration.EMPTY, true),
         new SeedReport(LAST_LOG, from, to, Long.MIN_VALUE, fullConfiguration(), false),
-        new ServerHeartbeat(from, to, 0, List.of(), 0, 0, 0, 0),
+        new ServerHeartbeat(from, to, 0, List.of(), 0, 0, 0, 0, false),
         new ServerHeartbeat(
             from,
             to,
@@ -189,12 +230,14 @@ public final class SampleMessages {
             List.of(new Change(GroupId.FIRST, false), new Change(LAST_GROUP, true)),
             max,
             max,
-            Long.MIN_VALUE,
-            max),
+            0,
+            max,
+            true),
         new TimeoutNow(log, from, to, 1),
         new TimeoutNow(LAST_LOG, from, to, max),
-        new ReadIndex(log, from, to, 0, 0),
-        new ReadIndex(LAST_LOG, from, to, max, max),
+        new Call(log, from, to, 0),
+        new ReadIndex(log, from, to, 1, 1, Long.MIN_VALUE),
+        new ReadIndex(LAST_LOG, from, to, max, max, 0),
         new CopyEntries(log, from, to, 0, EntryId.NONE),
         new CopyEntries(LAST_LOG, from, to, max, LAST_ENTRY),
         new CopiedEntries(log, from, to, 1, EntryId.NONE, List.of()),
@@ -203,21 +246,38 @@ public final class SampleMessages {
         new ReadIndexResponse(log, from, to, 1, 1, 0),
         new ReadIndexResponse(LAST_LOG, from, to, max, max, max),
         new Propose(
-            log, from, to, 1, 1, EntryKind.SESSION_COMMAND, List.of(Bytes.EMPTY, Bytes.utf8("x"))),
+            log,
+            from,
+            to,
+            1,
+            0,
+            false,
+            EntryKind.SESSION_COMMAND,
+            List.of(Bytes.EMPTY, Bytes.utf8("x"))),
         new Propose(
-            LAST_LOG, from, to, max, max, EntryKind.OPEN_SESSION, List.of(Bytes.utf8("last"))),
-        new ProposeResponse(log, from, to, 1, 1, ProposeResponse.Result.REFUSED),
-        new ProposeResponse(log, from, to, 1, 2, ProposeResponse.Result.OVERLOADED),
-        new ProposeResponse(LAST_LOG, from, to, max, max, ProposeResponse.Result.APPENDED),
-        new AdminRequest(log, from, to, 1, 0, new ChangeMembers(MembershipChange.NONE)),
-        new AdminRequest(LAST_LOG, from, to, max, -1, new ChangeMembers(fullChange())),
-        new AdminRequest(log, from, to, 1, 0, new Announce(announcement("", 1))),
-        new AdminRequest(log, from, to, 1, 0, new Announce(announcement("a:1", Integer.MAX_VALUE))),
-        new AdminRequest(log, from, to, 1, 1, new TransferLeadership(null)),
-        new AdminRequest(log, from, to, 1, 1, new TransferLeadership(to)),
+            LAST_LOG,
+            from,
+            to,
+            max,
+            lastRequest,
+            false,
+            EntryKind.OPEN_SESSION,
+            List.of(Bytes.utf8("last"))),
+        new Propose(log, from, to, 1, 2, true, EntryKind.SESSION_COMMAND, List.of(Bytes.EMPTY)),
+        new Overloaded(LAST_LOG, from, to, max, "no\nline"),
+        new ProposeResponse(log, from, to, 1, 0, ProposeResponse.Result.REFUSED),
+        new ProposeResponse(log, from, to, 1, 0, ProposeResponse.Result.OVERLOADED),
+        new ProposeResponse(LAST_LOG, from, to, max, lastRequest, ProposeResponse.Result.APPENDED),
+        new AdminRequest(log, from, to, 1, 0, false, new ChangeMembers(MembershipChange.NONE)),
+        new AdminRequest(LAST_LOG, from, to, max, -1, true, new ChangeMembers(fullChange())),
+        new AdminRequest(log, from, to, 1, 0, false, new Announce(announcement("", 1))),
+        new AdminRequest(
+            log, from, to, 1, 0, false, new Announce(announcement("a:1", Integer.MAX_VALUE))),
+        new AdminRequest(log, from, to, 1, 1, false, new TransferLeadership(null)),
+        new AdminRequest(log, from, to, 1, 1, false, new TransferLeadership(to)),
         new AdminResponse(log, from, to, 1, 0, new UnderWay("")),
         new AdminResponse(log, from, to, 1, 1, new Declined("no\nline\ud800" + "x".repeat(9_999))),
-        new AdminResponse(LAST_LOG, from, to, max, -1, new Changed(fullConfiguration())));
+        new AdminResponse(LAST_LOG, from, to, max, 1, new Changed(fullConfiguration())));
   }
 
   /**

@@ -88,9 +88,7 @@ public final class TransportContract {
     CheckList<TransportRig> checks = new CheckList<>(() -> new TransportRig(fixtures.call()));
     checks.add("knows the id of its server", rig -> rig.start(A));
     checks.add("delivers every type of message unchanged", MessageChecks::carriesEveryType);
-    checks.add(
-        "delivers extension messages and extension entries unchanged",
-        MessageChecks::carriesExtensions);
+
     checks.add(
         "delivers the largest command that maxEntryBytes allows",
         MessageChecks::carriesLargestCommand);

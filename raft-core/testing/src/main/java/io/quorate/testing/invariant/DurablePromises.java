@@ -5,9 +5,14 @@ import io.quorate.message.AdminRequest;
 import io.quorate.message.AdminResponse;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
+import io.quorate.message.CheckMessage;
 import io.quorate.message.CopiedEntries;
 import io.quorate.message.CopyEntries;
-import io.quorate.message.ExtensionMessage;
+import io.quorate.message.CoreMessage.Call;
+import io.quorate.message.CoreMessage.Removed;
+import io.quorate.message.CoreMessage.Replaced;
+import io.quorate.message.CoreMessage.WakeUp;
+import io.quorate.message.ForwardingMessage.Overloaded;
 import io.quorate.message.InstallSnapshot;
 import io.quorate.message.InstallSnapshotResponse;
 import io.quorate.message.Message;
@@ -20,7 +25,7 @@ import io.quorate.message.ReadIndexResponse;
 import io.quorate.message.RequestVote;
 import io.quorate.message.RequestVoteResponse;
 import io.quorate.message.SeedReport;
-import io.quorate.message.ServerHeartbeat;
+import io.quorate.message.ServerMessage;
 import io.quorate.message.SnapshotChunk;
 import io.quorate.message.SnapshotChunkResponse;
 import io.quorate.message.TimeoutNow;
@@ -81,8 +86,13 @@ public final class DurablePromises {
           ProposeResponse _,
           AdminRequest _,
           AdminResponse _,
-          ServerHeartbeat _,
-          ExtensionMessage _ -> Optional.empty();
+          Overloaded _,
+          Call _,
+          WakeUp _,
+          Removed _,
+          Replaced _,
+          CheckMessage _,
+          ServerMessage _ -> Optional.empty();
     };
     if (missing.isPresent()) {
       throw new InvariantViolation(

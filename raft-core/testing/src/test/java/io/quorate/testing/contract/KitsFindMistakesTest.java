@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.memory.MemoryDisk;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.memory.MemoryNetwork;
-import io.quorate.message.ExtensionMessage;
 import io.quorate.message.Message;
 import io.quorate.message.MessageCodec;
+import io.quorate.message.ServerMessage.StatusResponse;
 import io.quorate.message.TimeoutNow;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
@@ -138,13 +138,12 @@ class KitsFindMistakesTest {
   }
 
   @Test
-  void findsATransportThatLosesTheContentOfExtensions() {
-    UnaryOperator<List<Message>> mistake = all -> all.get(0) instanceof ExtensionMessage one
-        ? List.of(new ExtensionMessage(
-            one.log(), one.from(), one.to(), one.term(), one.kind(), Bytes.EMPTY))
+  void findsATransportThatLosesTheContentOfAMessage() {
+    UnaryOperator<List<Message>> mistake = all -> all.get(0) instanceof StatusResponse one
+        ? List.of(new StatusResponse(one.from(), one.to(), one.number(), Bytes.EMPTY))
         : all;
-    assertThatThrownBy(() -> run(MessageChecks::carriesExtensions, Long.MAX_VALUE, mistake))
-        .hasMessageContaining("a delivered ExtensionMessage");
+    assertThatThrownBy(() -> run(MessageChecks::carriesEveryType, Long.MAX_VALUE, mistake))
+        .hasMessageContaining("a delivered StatusResponse");
   }
 
   @Test

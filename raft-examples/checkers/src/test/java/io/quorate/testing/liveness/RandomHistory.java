@@ -3,7 +3,7 @@ package io.quorate.testing.liveness;
 
 import static java.util.stream.Collectors.joining;
 
-import io.quorate.message.ExtensionMessage;
+import io.quorate.message.CheckMessage;
 import io.quorate.message.InstallSnapshot;
 import io.quorate.message.Message;
 import io.quorate.model.ClusterConfiguration;
@@ -150,8 +150,7 @@ final class RandomHistory {
   /** Delivers an earlier message, which may have arrived before or may have been lost. */
   private void repeat(Predicate<Message> fits) {
     List<Message> sent = play.cluster().network().sent().stream()
-        .filter(
-            message -> !(message instanceof InstallSnapshot || message instanceof ExtensionMessage))
+        .filter(message -> !(message instanceof InstallSnapshot || message instanceof CheckMessage))
         .filter(fits)
         .toList();
     if (sent.isEmpty()) {

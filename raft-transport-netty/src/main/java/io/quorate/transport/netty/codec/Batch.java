@@ -20,7 +20,7 @@ public final class Batch implements FrameEncoder.Payload {
   public static final MessageLite HEADER = Ping.getDefaultInstance();
 
   // Receivers enforce these limits, so higher ones need another version of the protocol.
-  static final int MAX_BYTES = 64 << 10;
+  public static final int MAX_BYTES = 64 << 10;
   static final int MAX_ITEMS = 256;
 
   private static final int ITEM_BYTES = Long.BYTES + Integer.BYTES;

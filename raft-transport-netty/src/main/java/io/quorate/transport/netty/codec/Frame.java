@@ -27,7 +27,7 @@ public final class Frame {
   public static final int MAX_HANDSHAKE_BYTES = 4096;
 
   /** Size of the largest header without a configuration. */
-  static final int MAX_HEADER_BYTES = 64 << 10;
+  public static final int MAX_HEADER_BYTES = 64 << 10;
 
   /** Size of the largest header with the largest possible configuration. */
   static final int MAX_MESSAGE_HEADER_BYTES = 2 << 20;
@@ -74,7 +74,7 @@ public final class Frame {
   }
 
   /** Returns the payload for reading in steps, without copying it. */
-  ByteBuffer payloadBuffer() {
+  public ByteBuffer payloadBuffer() {
     return ByteBuffer.wrap(array, offset + headerBytes, size - headerBytes);
   }
 

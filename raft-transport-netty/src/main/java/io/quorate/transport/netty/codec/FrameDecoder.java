@@ -132,7 +132,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter {
       throw new ProtocolException(
           "a header of " + headerBytes() + " B exceeds the body of its frame, " + announced + " B");
     }
-    boolean isMessage = FrameType.ofCode(prefix[4]) == FrameType.MESSAGE;
+    boolean isMessage = FrameType.ofCode(prefix[4]) == FrameType.OLD_MESSAGE;
     int maxHeaderBytes = isMessage ? Frame.MAX_MESSAGE_HEADER_BYTES : Frame.MAX_HEADER_BYTES;
     if (headerBytes() > maxHeaderBytes) {
       throw new ProtocolException(

@@ -12,18 +12,21 @@ public enum FrameType {
   PONG(5),
   CHALLENGE(6),
   PROOF(7),
-  MESSAGE(16),
+  /** One message of preview 10. */
+  OLD_MESSAGE(16),
   GROUP(18),
   ASK_GROUP(19),
 
   /** Tells the sender of a large message that its bytes arrive. The header is that of a ping. */
   ARRIVING(20),
 
-  /** {@link MergedMessages}. The header is empty. */
-  MESSAGES(21),
+  /** Several messages of preview 10. */
+  OLD_MESSAGES(21),
 
   /** Ends a connection whose messages go on in a newer one. The header is that of a ping. */
   LAST(22),
+  /** A {@link MessageFrame}. The header is empty. */
+  MESSAGES(23),
 
   REQUEST(32),
   RESPONSE(33),

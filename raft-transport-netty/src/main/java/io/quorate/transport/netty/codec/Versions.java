@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.codec;
 
+import io.quorate.message.ServerMessage.Ping;
+
 /** The versions of the protocol that one end of a connection supports. */
 public record Versions(int min, int max) {
   /** Versions that this release supports. */
-  public static final Versions OWN = new Versions(5, 5);
+  public static final Versions OWN = new Versions(Ping.LAST_PROTOCOL, Ping.PROTOCOL);
 
   /** Returns the newest version that both ends support, or 0 if there is none. */
   public int newestCommon(Versions other) {

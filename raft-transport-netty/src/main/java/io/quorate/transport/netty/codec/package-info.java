@@ -3,7 +3,7 @@
  * The bytes on a connection: frames, their checksums, and Raft messages as frames.
  * {@code FrameDecoder} describes the format.
  *
- * <p>Runs on the network thread, but any thread may weigh a message. Uses only {@code proto}.
+ * <p>Runs on the network thread. Uses only {@code proto}.
  */
 @NullMarked
 package io.quorate.transport.netty.codec;

@@ -27,6 +27,7 @@ public final class Connection {
   private final FrameDecoder decoder = new FrameDecoder(Frame.MAX_HANDSHAKE_BYTES);
   private final FrameWriter writer;
   private int maxFrameBytes = Frame.MAX_HANDSHAKE_BYTES;
+  private int version;
   private long bytesAtFlush;
   private OutputState backlog = OutputState.NONE;
   private @Nullable String whyClosed;
@@ -46,6 +47,15 @@ public final class Connection {
 
   public Channel channel() {
     return channel;
+  }
+
+  /** Returns the version of the protocol that the other end has chosen, or 0 if this end has. */
+  public int version() {
+    return version;
+  }
+
+  public void version(int chosen) {
+    version = chosen;
   }
 
   /** Allows frames of full size in both directions. Called after the handshake. */
@@ -73,7 +83,7 @@ public final class Connection {
   }
 
   /** Collects a message of this size in a frame that it may share with its neighbours. */
-  public void merge(Message message, int bytes) {
+  public void merge(Message message, long bytes) {
     writer.merge(message, bytes);
   }
 

@@ -9,7 +9,7 @@ import io.quorate.transport.netty.codec.Batch;
 import io.quorate.transport.netty.codec.FrameEncoder;
 import io.quorate.transport.netty.codec.FrameEncoder.Payload;
 import io.quorate.transport.netty.codec.FrameType;
-import io.quorate.transport.netty.codec.MergedMessages;
+import io.quorate.transport.netty.codec.MessageFrame;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -20,7 +20,7 @@ import java.util.List;
  */
 final class FrameWriter {
   /**
-   * Also limits the growth of a frame of {@link MergedMessages}, which is invalid if it exceeds
+   * Also limits the growth of a frame of several messages, which is invalid if it exceeds
    * {@code Batch.MAX_BYTES}.
    */
   static final int MAX_SHARED_BYTES = 16 << 10;
@@ -64,17 +64,15 @@ final class FrameWriter {
     collectedBytes += (int) size;
   }
 
-  /** Adds a message to the last collected frame, if that has merged messages and room. */
-  void merge(Message message, int bytes) {
+  /** Adds a message to the last collected frame, if that has messages and room. */
+  void merge(Message message, long bytes) {
     if (!collected.isEmpty()
-        && collected.getLast().payload instanceof MergedMessages last
+        && collected.getLast().payload instanceof MessageFrame last
         && collectedBytes + bytes <= MAX_SHARED_BYTES) {
       last.add(message, bytes);
-      collectedBytes += bytes;
+      collectedBytes += (int) bytes;
     } else {
-      MergedMessages next = new MergedMessages();
-      next.add(message, bytes);
-      collect(FrameType.MESSAGES, Batch.HEADER, next);
+      collect(FrameType.MESSAGES, Batch.HEADER, new MessageFrame().add(message, bytes));
     }
   }
 

@@ -81,6 +81,7 @@ final class HandshakeDialer extends HandshakeHandler {
           Welcome welcome = frame.header(Welcome.parser());
           PeerCertificate.checkNode(connection(), welcome.getNodeId());
           caller.check(welcome);
+          connection().version(welcome.getVersion());
           finish(keepAliveAfter(welcome), () -> outcome.welcomed(connection()));
         }
         case REFUSAL -> {

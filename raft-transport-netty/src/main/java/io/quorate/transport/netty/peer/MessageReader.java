@@ -11,13 +11,13 @@ import io.quorate.text.Printable;
 import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.codec.Frame;
 import io.quorate.transport.netty.codec.FrameType;
-import io.quorate.transport.netty.codec.MergedMessages;
-import io.quorate.transport.netty.codec.MessageFrames;
+import io.quorate.transport.netty.codec.MessageFrame;
 import io.quorate.transport.netty.codec.ProtocolException;
 import io.quorate.transport.netty.connection.Connection;
 import io.quorate.transport.netty.connection.FrameHandler;
 import io.quorate.transport.netty.handshake.HandshakeAcceptor.CallingNode;
 import io.quorate.transport.netty.handshake.LocalEnd;
+import io.quorate.transport.netty.preview10.OldFrame;
 import io.quorate.transport.netty.proto.GroupIntroduction;
 import io.quorate.transport.netty.proto.Lane;
 import io.quorate.transport.netty.proto.Ping;
@@ -66,21 +66,17 @@ public final class MessageReader extends FrameHandler {
     if (frame.type() == FrameType.GROUP) {
       onGroup(frame.header(GroupIntroduction.parser()));
     } else if (frame.type() == FrameType.MESSAGES) {
-      MergedMessages.read(frame, from, self, this::onMessage, this::onInvalid);
-    } else if (frame.type() == FrameType.MESSAGE) {
-      try {
-        onMessage(MessageFrames.decode(frame, from, self));
-      } catch (ProtocolException e) {
-        onInvalid(e);
-      }
+      MessageFrame.read(frame, from, self, this::onMessage, this::onInvalid);
+    } else if (frame.type() == FrameType.OLD_MESSAGE || frame.type() == FrameType.OLD_MESSAGES) {
+      OldFrame.read(frame, from, self, this::onMessage, this::onInvalid);
     } else if (frame.type() == FrameType.LAST) {
       deliver();
       connection().close("the other end goes on in a newer connection");
     }
   }
 
-  private void onMessage(@Nullable Message message) {
-    if (message != null && groups.hears(message.group())) {
+  private void onMessage(Message message) {
+    if (groups.hears(message.group())) {
       arrived.add(message);
     }
   }

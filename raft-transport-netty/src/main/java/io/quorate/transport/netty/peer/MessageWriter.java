@@ -5,18 +5,17 @@ import io.quorate.message.Message;
 import io.quorate.model.GroupId;
 import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.codec.Frame;
+import io.quorate.transport.netty.codec.FrameDecoder;
 import io.quorate.transport.netty.codec.FrameEncoder;
-import io.quorate.transport.netty.codec.FrameEncoder.Payload;
 import io.quorate.transport.netty.codec.FrameType;
-import io.quorate.transport.netty.codec.HeaderWriter;
-import io.quorate.transport.netty.codec.MergedMessages;
-import io.quorate.transport.netty.codec.MessageFrames;
+import io.quorate.transport.netty.codec.MessageFrame;
 import io.quorate.transport.netty.codec.ProtocolException;
+import io.quorate.transport.netty.codec.Versions;
 import io.quorate.transport.netty.connection.Connection;
 import io.quorate.transport.netty.connection.FrameHandler;
 import io.quorate.transport.netty.handshake.CallingEnd;
+import io.quorate.transport.netty.preview10.OldFrame;
 import io.quorate.transport.netty.proto.AskGroup;
-import io.quorate.transport.netty.proto.MessageHeader;
 import io.quorate.transport.netty.proto.Ping;
 import io.quorate.transport.netty.proto.Pong;
 import java.time.Duration;
@@ -64,8 +63,7 @@ final class MessageWriter extends FrameHandler {
    * is the first message written since the last flush.
    */
   boolean write(Message message) {
-    Payload payload = MessageFrames.payload(message);
-    boolean isBulky = MessageFrames.isBulky(message, payload);
+    boolean isBulky = MessageSizes.isBulky(message);
     if (isFull(isBulky)) {
       // Perhaps the messages only wait because nobody has called flush yet.
       flush();
@@ -73,7 +71,7 @@ final class MessageWriter extends FrameHandler {
         return false;
       }
     }
-    long bytes = collect(message, payload);
+    long bytes = groups.introduce(message.group()) ? collect(message) : 0;
     if (bytes == 0) {
       return false;
     }
@@ -86,22 +84,25 @@ final class MessageWriter extends FrameHandler {
   }
 
   /** Gives a message to the connection. Returns its size there, or 0 if it is dropped. */
-  private long collect(Message message, Payload payload) {
-    if (!groups.introduce(message.group())) {
-      return 0;
+  private long collect(Message message) {
+    if (connection().version() < Versions.OWN.max()) {
+      return collectOld(message);
     }
-    int merged = MergedMessages.sizeOf(message);
-    if (merged > 0) {
-      connection().merge(message, merged);
-      return merged;
+    long bytes = MessageFrame.sizeOf(message);
+    if (bytes > Frame.MAX_BYTES - FrameDecoder.PREFIX_BYTES) {
+      return dropOversize(message);
     }
-    MessageHeader header = HeaderWriter.write(message);
-    if (!connection().accepts(header, payload)) {
-      dropOversize(message);
-      return 0;
+    connection().merge(message, bytes);
+    return bytes;
+  }
+
+  private long collectOld(Message message) {
+    OldFrame old = OldFrame.of(message);
+    if (!connection().accepts(old.header(), old.payload())) {
+      return dropOversize(message);
     }
-    connection().collect(FrameType.MESSAGE, header, payload);
-    return FrameEncoder.size(header, payload);
+    connection().collect(FrameType.OLD_MESSAGE, old.header(), old.payload());
+    return FrameEncoder.size(old.header(), old.payload());
   }
 
   private boolean isFull(boolean isBulky) {
@@ -142,11 +143,12 @@ final class MessageWriter extends FrameHandler {
     return bytesAtPing == connection().bytesRead();
   }
 
-  private void dropOversize(Message message) {
+  private long dropOversize(Message message) {
     if (!toldOversize) {
       toldOversize = true;
       LOG.warn("dropped {}: it does not fit into a frame of {} B", message, Frame.MAX_BYTES);
     }
+    return 0;
   }
 
   @Override

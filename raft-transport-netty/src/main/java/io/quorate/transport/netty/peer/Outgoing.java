@@ -7,7 +7,6 @@ import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.NodeAddress;
-import io.quorate.transport.netty.codec.MessageFrames;
 import io.quorate.transport.netty.connection.FrameHandler;
 import io.quorate.transport.netty.threads.EventLoopQueue;
 import java.util.ArrayList;
@@ -73,7 +72,7 @@ public final class Outgoing {
     for (Message message : messages) {
       PeerLinks peer = links.get(message.to());
       ByteLimit limit = peer == null ? unlinked : peer.linkFor(message).limitFor(message);
-      long bytes = MessageFrames.weight(message);
+      long bytes = MessageSizes.weight(message);
       if (limit.add(bytes)) {
         batch.add(new Waiting(message, bytes, limit));
       }

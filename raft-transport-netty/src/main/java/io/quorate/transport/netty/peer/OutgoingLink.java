@@ -6,7 +6,6 @@ import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.cluster.GroupView;
-import io.quorate.transport.netty.codec.MessageFrames;
 import io.quorate.transport.netty.connection.Connection;
 import io.quorate.transport.netty.connection.DialFailure;
 import io.quorate.transport.netty.handshake.CallingEnd;
@@ -103,7 +102,7 @@ public final class OutgoingLink {
 
   /** Returns the limit for this message in the queue of the event loop. Any thread may call it. */
   ByteLimit limitFor(Message message) {
-    return MessageFrames.hasPayload(message) ? payloads : smallMessages;
+    return MessageSizes.isBulky(message) ? payloads : smallMessages;
   }
 
   /** Connects now, without any pause after earlier failures, and again after each loss. */

@@ -2,7 +2,6 @@
 package io.quorate.transport.netty.peer;
 
 import io.quorate.message.Message;
-import io.quorate.transport.netty.codec.MessageFrames;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
@@ -23,7 +22,7 @@ final class WaitingMessages {
 
   /** Keeps a message, or drops it if the limit is exceeded. The first message is always kept. */
   void add(Message message) {
-    long weight = MessageFrames.weight(message);
+    long weight = MessageSizes.weight(message);
     if (messages.isEmpty() || bytes + weight <= maxBytes) {
       messages.add(message);
       bytes += weight;

@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.client.ClientRequest;
 import io.quorate.message.AppendEntries;
-import io.quorate.message.ExtensionMessage;
+import io.quorate.message.CoreMessage.Call;
 import io.quorate.message.Message;
-import io.quorate.message.ServerHeartbeat;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;
@@ -66,10 +65,9 @@ class OtherVersionsTest {
   }
 
   @Test
-  @DisplayName("a server of preview 10 gets extension messages and merged appends")
+  @DisplayName("a server of preview 10 gets its own frames")
   void messages() throws Exception {
-    Message extension = new ExtensionMessage(LogId.OF_SERVER, A, B, 0, 9, Bytes.utf8("later"));
-    Message heartbeat = new ServerHeartbeat(A, B, 1, List.of(), 0, 0, 0, 0);
+    Message call = new Call(LogId.FIRST, A, B, 1);
     Message append = new AppendEntries(LogId.FIRST, A, B, 1, 1, EntryId.NONE, List.of(), 0, 0);
     try (ServerSocket server = RawEnd.listen();
         NettyTransport a = Untimed.transport(CLUSTER, A)
@@ -88,9 +86,12 @@ class OtherVersionsTest {
         assertThat(end.read().type()).isEqualTo(FrameType.PROOF);
         end.send(FrameType.WELCOME, welcome());
         assertThat(recorder.nextEvent()).isEqualTo("connected b");
-        a.send(List.of(append, append, extension, heartbeat, append));
-        assertThat(Wire.decodeMerged(end.read(), A, B)).containsExactly(append, append);
-        assertThat(end.readMessage(A, B)).isEqualTo(extension);
+        a.send(List.of(append, call));
+        for (Message message : List.of(append, call)) {
+          Frame frame = end.read();
+          assertThat(frame.type()).isEqualTo(FrameType.OLD_MESSAGE);
+          assertThat(Wire.messages(frame, A, B)).containsExactly(message);
+        }
       }
     }
   }

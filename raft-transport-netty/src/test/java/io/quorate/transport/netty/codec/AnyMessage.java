@@ -8,10 +8,20 @@ import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.AppendEntriesResponse.Accepted;
 import io.quorate.message.AppendEntriesResponse.Refused;
 import io.quorate.message.AppendEntriesResponse.Result;
+import io.quorate.message.CheckMessage.BacklogRequest;
+import io.quorate.message.CheckMessage.BacklogResponse;
+import io.quorate.message.CheckMessage.CommitDelay;
+import io.quorate.message.CheckMessage.DigestReport;
+import io.quorate.message.CheckMessage.DigestVerdict;
+import io.quorate.message.CheckMessage.Wait;
 import io.quorate.message.CopiedEntries;
 import io.quorate.message.CopyEntries;
-import io.quorate.message.ExtensionMessage;
+import io.quorate.message.CoreMessage.Call;
+import io.quorate.message.CoreMessage.Removed;
+import io.quorate.message.CoreMessage.Replaced;
+import io.quorate.message.CoreMessage.WakeUp;
 import io.quorate.message.FollowerReport;
+import io.quorate.message.ForwardingMessage.Overloaded;
 import io.quorate.message.InstallSnapshot;
 import io.quorate.message.InstallSnapshotResponse;
 import io.quorate.message.Message;
@@ -23,8 +33,15 @@ import io.quorate.message.ReadIndex;
 import io.quorate.message.ReadIndexResponse;
 import io.quorate.message.RequestVote;
 import io.quorate.message.RequestVoteResponse;
+import io.quorate.message.Ruling;
 import io.quorate.message.SeedReport;
 import io.quorate.message.ServerHeartbeat;
+import io.quorate.message.ServerMessage.GroupDataRequest;
+import io.quorate.message.ServerMessage.GroupDataResponse;
+import io.quorate.message.ServerMessage.Ping;
+import io.quorate.message.ServerMessage.PingResponse;
+import io.quorate.message.ServerMessage.StatusRequest;
+import io.quorate.message.ServerMessage.StatusResponse;
 import io.quorate.message.SnapshotChunk;
 import io.quorate.message.SnapshotChunkResponse;
 import io.quorate.message.TimeoutNow;
@@ -41,6 +58,7 @@ import io.quorate.model.Member;
 import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
 import io.quorate.model.SnapshotMetadata;
+import io.quorate.model.StateDigest;
 import io.quorate.model.internal.CommandOutcome;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,8 +87,8 @@ record AnyMessage(NodeId from, NodeId to, Arbitrary<LogId> logs, Arbitrary<Long>
             new PreVote(log, from, to, term, id),
             new RequestVote(log, from, to, term, id, flag),
             new TimeoutNow(log, from, to, term)),
-        Combinators.combine(checksums(), contents())
-            .as((kind, content) -> new ExtensionMessage(log, from, to, term, kind, content)),
+        Combinators.combine(counts, diskIds(), contents())
+            .flatAs((count, any, content) -> others(log, term, flag, count, any, content)),
         Combinators.combine(diskIds(), numbers())
             .as((diskId, removedAt) ->
                 new PreVoteResponse(log, from, to, term, flag, diskId, removedAt)),
@@ -83,7 +101,6 @@ record AnyMessage(NodeId from, NodeId to, Arbitrary<LogId> logs, Arbitrary<Long>
         Combinators.combine(diskIds(), configurations())
             .as((diskId, configuration) ->
                 new SeedReport(log, from, to, diskId, configuration, flag)),
-        numbers().map(request -> new ReadIndex(log, from, to, term, request)),
         Arbitraries.of(
             new CopyEntries(log, from, to, term, id),
             new CopiedEntries(log, from, to, term, id, List.of())),
@@ -92,11 +109,12 @@ record AnyMessage(NodeId from, NodeId to, Arbitrary<LogId> logs, Arbitrary<Long>
                 Arbitraries.of(EntryKind.SESSION_COMMAND, EntryKind.OPEN_SESSION),
                 contents().list().ofMinSize(1).ofMaxSize(3))
             .as((request, kind, commands) ->
-                new Propose(log, from, to, term, request, kind, commands)),
+                new Propose(log, from, to, term, request, flag, kind, commands)),
         Combinators.combine(numbers(), Arbitraries.of(ProposeResponse.Result.values()))
             .as((request, result) -> new ProposeResponse(log, from, to, term, request, result)),
         Combinators.combine(diskIds(), operations())
-            .as((request, operation) -> new AdminRequest(log, from, to, term, request, operation)),
+            .as((request, operation) ->
+                new AdminRequest(log, from, to, term, request, flag, operation)),
         Combinators.combine(diskIds(), outcomes())
             .as((request, outcome) -> new AdminResponse(log, from, to, term, request, outcome)),
         Combinators.combine(numbers(), numbersOrNone())
@@ -106,7 +124,7 @@ record AnyMessage(NodeId from, NodeId to, Arbitrary<LogId> logs, Arbitrary<Long>
                 numbers().list().ofMaxSize(3),
                 numbers(),
                 numbers(),
-                diskIds(),
+                numbers(),
                 numbers())
             .as((life, changed, last, heard, request, clock) -> new ServerHeartbeat(
                 from,
@@ -118,7 +136,38 @@ record AnyMessage(NodeId from, NodeId to, Arbitrary<LogId> logs, Arbitrary<Long>
                 last,
                 heard,
                 request,
-                clock)));
+                clock,
+                flag)));
+  }
+
+  private Arbitrary<Message> others(
+      LogId log, long term, boolean flag, long count, long any, Bytes content) {
+    StateDigest digest = new StateDigest(count, any);
+    Ruling ruling = new Ruling(digest, flag ? Ruling.Blame.OUTVOTED : Ruling.Blame.NONE);
+    Wait.Signal signal =
+        List.of(Wait.Signal.values()).get(Math.floorMod(any, Wait.Signal.values().length));
+    GroupId group = new GroupId(count);
+    return Arbitraries.of(
+        new PreVoteResponse(log, from, to, term, flag, any, 0, count),
+        new ReadIndex(log, from, to, term, count, any),
+        new Call(log, from, to, term),
+        new WakeUp(log, from, to, term, any),
+        new Removed(log, from, to, term, any, count),
+        new Replaced(log, from, to, term),
+        new Overloaded(log, from, to, term, content.toUtf8()),
+        new DigestReport(log, from, to, term, ruling, digest, flag),
+        new DigestVerdict(log, from, to, term, ruling, count, flag, any < 0),
+        new BacklogRequest(log, from, to, term),
+        new BacklogResponse(log, from, to, term, new BacklogResponse.Backlogs(any, count)),
+        new CommitDelay(log, from, to, term, count),
+        new Wait(log, from, to, term, signal, any, count),
+        new Ping(from, to, any, (int) count),
+        new PingResponse(from, to, any, (int) count),
+        new StatusRequest(from, to, any, content),
+        new StatusResponse(from, to, any, content),
+        new GroupDataRequest(from, to, List.of(group)),
+        new GroupDataResponse(
+            from, to, List.of(new GroupDataResponse.Group(group, GroupDataResponse.State.FORMED))));
   }
 
   private Arbitrary<AdminRequest.Operation> operations() {

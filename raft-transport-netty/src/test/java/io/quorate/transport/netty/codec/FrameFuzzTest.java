@@ -13,6 +13,7 @@ import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.testing.contract.DecoderFuzzer;
+import io.quorate.transport.netty.preview10.OldFrame;
 import io.quorate.transport.netty.proto.RequestHeader;
 import io.quorate.transport.netty.proto.ResponseHeader;
 import java.nio.ByteBuffer;
@@ -51,7 +52,7 @@ class FrameFuzzTest {
       try {
         channel.writeInbound(Unpooled.wrappedBuffer(input));
         for (Frame frame = channel.readInbound(); frame != null; frame = channel.readInbound()) {
-          if (frame.type() != FrameType.MESSAGE) {
+          if (frame.type() != FrameType.OLD_MESSAGE) {
             frame.header(RequestHeader.parser());
             frame.header(ResponseHeader.parser());
           }
@@ -71,10 +72,15 @@ class FrameFuzzTest {
       }
       int headerBytes = ByteBuffer.wrap(input).getInt(4) & 0xffffff;
       byte[] body = Arrays.copyOfRange(input, FrameDecoder.PREFIX_BYTES, input.length);
-      MessageFrames.decode(
-          new Frame(FrameType.MESSAGE, body, 0, body.length, Math.min(headerBytes, body.length)),
-          FROM,
-          TO);
+      for (FrameType type :
+          List.of(FrameType.MESSAGES, FrameType.OLD_MESSAGE, FrameType.OLD_MESSAGES)) {
+        Frame frame = new Frame(type, body, 0, body.length, Math.min(headerBytes, body.length));
+        if (type == FrameType.MESSAGES) {
+          MessageFrame.read(frame, FROM, TO, _ -> {}, _ -> {});
+        } else {
+          OldFrame.read(frame, FROM, TO, _ -> {}, _ -> {});
+        }
+      }
     });
   }
 
@@ -93,7 +99,11 @@ class FrameFuzzTest {
         .messages();
     // Always the same samples, so that a seed gives the same inputs again.
     JqwikSession.run(
-        "1", () -> any.sampleStream().limit(SAMPLES).map(Wire::encode).forEach(frames::add));
+        "1",
+        () -> any.sampleStream().limit(SAMPLES).forEach(message -> {
+          frames.add(Wire.encode(message));
+          frames.add(Wire.encodeOld(message));
+        }));
     return frames;
   }
 }

@@ -8,6 +8,9 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import io.quorate.message.InstallSnapshot;
 import io.quorate.message.Message;
 import io.quorate.message.MessageCodec;
+import io.quorate.message.Preview10;
+import io.quorate.message.Propose;
+import io.quorate.message.ProposeResponse;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryId;
 import io.quorate.model.Fork;
@@ -19,8 +22,10 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Assume;
 import net.jqwik.api.Combinators;
 import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.Example;
@@ -48,7 +53,7 @@ class MessageFramesProperties {
     }
     List<Message> decoded = new ArrayList<>();
     for (Frame frame : Wire.decode(chunks.toArray(byte[][]::new))) {
-      decoded.add(MessageFrames.decode(frame, FROM, TO));
+      decoded.addAll(Wire.messages(frame, FROM, TO));
     }
     assertThat(decoded).isEqualTo(messages);
   }
@@ -61,7 +66,7 @@ class MessageFramesProperties {
 
   @Example
   void thePropertiesCoverEveryTypeThatIsSent() {
-    Set<Class<?>> missing = new HashSet<>(List.of(Message.class.getPermittedSubclasses()));
+    Set<Class<?>> missing = new HashSet<>(records(Message.class).toList());
     messages()
         .sampleStream()
         .limit(20_000)
@@ -70,10 +75,20 @@ class MessageFramesProperties {
     assertThat(missing).containsExactly(InstallSnapshot.class);
   }
 
+  private static Stream<Class<?>> records(Class<?> type) {
+    return type.isSealed()
+        ? Arrays.stream(type.getPermittedSubclasses()).flatMap(MessageFramesProperties::records)
+        : Stream.of(type);
+  }
+
   @Property(seed = "1", tries = 300, edgeCases = EdgeCasesMode.NONE)
-  void sizeIsToldBeforeEncoding(@ForAll("messages") Message message) {
-    assertThat(FrameEncoder.size(HeaderWriter.write(message), MessageFrames.payload(message)))
-        .isEqualTo(Wire.encode(message).length);
+  void bothOldFormsMeanTheSame(@ForAll("messages") Message message) throws ProtocolException {
+    // Preview 10 has no room for so high a number, and no process reaches it.
+    Assume.that(!(message instanceof Propose request && request.request() >= 1L << 54));
+    Assume.that(!(message instanceof ProposeResponse answer && answer.request() >= 1L << 54));
+    Message expected = MessageCodec.decode(Preview10.encode(message));
+    assertThat(Wire.messages(Wire.decode(Wire.encodeOld(message)).getFirst(), FROM, TO))
+        .containsExactly(expected);
   }
 
   /** An undamaged frame with invalid content, for example from a faulty server. */
@@ -83,8 +98,7 @@ class MessageFramesProperties {
     Wire.damage(frame, noise);
     for (Frame decoded : Wire.decode(frame)) {
       try {
-        Message read = MessageFrames.decode(decoded, FROM, TO);
-        assertThat(read == null || read.to().equals(TO)).isTrue();
+        assertThat(Wire.messages(decoded, FROM, TO)).allMatch(read -> read.to().equals(TO));
       } catch (ProtocolException e) {
         assertThat(e).hasMessageMatching(".+");
       }
@@ -98,7 +112,7 @@ class MessageFramesProperties {
     byte[] frame = new byte[FrameDecoder.PREFIX_BYTES + body.length];
     Wire.putInt(frame, 0, body.length);
     Wire.putInt(frame, 4, headerBytes);
-    frame[4] = message ? (byte) FrameType.MESSAGE.code() : (byte) body.length;
+    frame[4] = message ? (byte) FrameType.MESSAGES.code() : (byte) body.length;
     System.arraycopy(body, 0, frame, FrameDecoder.PREFIX_BYTES, body.length);
     Wire.seal(frame);
     refusesOrReads(frame);
@@ -123,8 +137,8 @@ class MessageFramesProperties {
       channel.writeInbound(Unpooled.copiedBuffer(stream));
       for (Frame frame = channel.readInbound(); frame != null; frame = channel.readInbound()) {
         read++;
-        if (frame.type() == FrameType.MESSAGE) {
-          MessageFrames.decode(frame, FROM, TO);
+        if (frame.type() == FrameType.MESSAGES) {
+          Wire.messages(frame, FROM, TO);
         }
       }
     } catch (Exception e) {

@@ -13,15 +13,11 @@ import io.quorate.message.AdminRequest;
 import io.quorate.message.AdminRequest.Announce;
 import io.quorate.message.AdminRequest.ChangeMembers;
 import io.quorate.message.AdminRequest.TransferLeadership;
-import io.quorate.message.AdminResponse;
 import io.quorate.message.AppendEntries;
-import io.quorate.message.ExtensionMessage;
+import io.quorate.message.CoreMessage;
 import io.quorate.message.Message;
-import io.quorate.message.Propose;
-import io.quorate.message.ProposeResponse;
 import io.quorate.message.RequestVoteResponse;
 import io.quorate.message.SnapshotChunk;
-import io.quorate.message.SnapshotChunkResponse;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;
@@ -131,14 +127,6 @@ class StrangerProperties {
       return new LogEntry(index, 1, EntryKind.COMMAND, Bytes.utf8("command"));
     }
 
-    private static boolean isForRuntime(Message message) {
-      return message instanceof SnapshotChunkResponse
-          || message instanceof ExtensionMessage
-          || message instanceof Propose
-          || message instanceof ProposeResponse
-          || message instanceof AdminResponse;
-    }
-
     void survives(List<Message> messages, int[] noise) throws Exception {
       for (Message message : messages) {
         Message decoded = decoded(message, noise);
@@ -154,7 +142,7 @@ class StrangerProperties {
           } else if (request.operation() instanceof Announce announce) {
             step(new Input.Announced(B, announce.announcement()));
           }
-        } else if (decoded != null && !isForRuntime(decoded)) {
+        } else if (decoded instanceof CoreMessage) {
           step(new Input.Received(decoded));
         }
       }
@@ -171,7 +159,7 @@ class StrangerProperties {
       byte[] frame = Wire.encode(message);
       Wire.damage(frame, noise);
       try {
-        return MessageFrames.decode(Wire.decode(frame).get(0), STRANGER, A);
+        return Wire.messages(Wire.decode(frame).get(0), STRANGER, A).getFirst();
       } catch (ProtocolException _) {
         return null;
       }

@@ -10,6 +10,7 @@ import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.quorate.message.Message;
 import io.quorate.model.NodeId;
+import io.quorate.transport.netty.preview10.OldFrame;
 import io.quorate.transport.netty.proto.Hello;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,21 +45,34 @@ public final class Wire {
   }
 
   public static byte[] encode(Message message) {
-    return encode(FrameType.MESSAGE, HeaderWriter.write(message), MessageFrames.payload(message));
+    return encode(List.of(message));
   }
 
-  public static byte[] encodeMerged(List<Message> messages) {
-    MergedMessages merged = new MergedMessages();
-    messages.forEach(message -> merged.add(message, MergedMessages.sizeOf(message)));
-    return encode(FrameType.MESSAGES, Batch.HEADER, merged);
+  public static byte[] encode(List<Message> messages) {
+    MessageFrame frame = new MessageFrame();
+    messages.forEach(message -> frame.add(message, MessageFrame.sizeOf(message)));
+    return encode(FrameType.MESSAGES, Batch.HEADER, frame);
   }
 
-  /** Returns the messages that share a frame, all of which must be valid. */
-  public static List<Message> decodeMerged(Frame frame, NodeId from, NodeId to) {
+  /** Returns the frame for a member of preview 10. */
+  public static byte[] encodeOld(Message message) {
+    OldFrame old = OldFrame.of(message);
+    return encode(FrameType.OLD_MESSAGE, old.header(), old.payload());
+  }
+
+  /** Returns the messages in a frame of either release, or throws for the first invalid one. */
+  public static List<Message> messages(Frame frame, NodeId from, NodeId to)
+      throws ProtocolException {
     List<Message> messages = new ArrayList<>();
-    MergedMessages.read(frame, from, to, messages::add, failure -> {
-      throw new AssertionError(failure);
-    });
+    List<ProtocolException> failures = new ArrayList<>();
+    if (frame.type() == FrameType.MESSAGES) {
+      MessageFrame.read(frame, from, to, messages::add, failures::add);
+    } else {
+      OldFrame.read(frame, from, to, messages::add, failures::add);
+    }
+    if (!failures.isEmpty()) {
+      throw failures.getFirst();
+    }
     return messages;
   }
 

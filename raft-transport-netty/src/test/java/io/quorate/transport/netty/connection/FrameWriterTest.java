@@ -40,7 +40,7 @@ class FrameWriterTest {
       random.nextBytes(content);
       written.add(Bytes.wrap(content));
       if (random.nextInt(5) == 0) {
-        writer.write(FrameType.MESSAGE, Batch.HEADER, new BytesPayload(written.get(i)));
+        writer.write(FrameType.MESSAGES, Batch.HEADER, new BytesPayload(written.get(i)));
       } else {
         collect(new BytesPayload(written.get(i)));
       }
@@ -80,7 +80,7 @@ class FrameWriterTest {
     collect(failing);
     assertThatThrownBy(writer::flush).hasMessage("planned");
     assertThat(channel.outboundMessages()).hasSize(1);
-    assertThatThrownBy(() -> writer.write(FrameType.MESSAGE, Batch.HEADER, failing))
+    assertThatThrownBy(() -> writer.write(FrameType.MESSAGES, Batch.HEADER, failing))
         .hasMessage("planned");
     collect(frameOf(200));
 
@@ -89,7 +89,7 @@ class FrameWriterTest {
   }
 
   private void collect(Payload payload) {
-    writer.collect(FrameType.MESSAGE, Batch.HEADER, payload);
+    writer.collect(FrameType.MESSAGES, Batch.HEADER, payload);
   }
 
   private static Payload frameOf(int bytes) {

@@ -9,9 +9,12 @@ import io.quorate.client.ClientRequest;
 import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.codec.ProtocolException;
 import io.quorate.transport.netty.proto.Hello;
+import io.quorate.transport.netty.proto.MessageHeader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -26,6 +29,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * fails, "Add a fact" in docs/contribute/compatibility.md says what to do.
  */
 class NetworkFormatTest {
+  private static final EnumSet<FrameType> OLD_TYPES =
+      EnumSet.of(FrameType.OLD_MESSAGE, FrameType.OLD_MESSAGES);
+
   static Stream<Path> lastRelease() throws IOException {
     return StoredFormats.file("frames.txt").files().stream().map(Path::getParent);
   }
@@ -37,6 +43,9 @@ class NetworkFormatTest {
     List<SampleFrame> samples = SampleFrame.all();
     for (String line : Files.readAllLines(release.resolve("frames.txt"))) {
       byte[] bytes = HexFormat.of().parseHex(line);
+      if (OLD_TYPES.contains(FrameType.ofCode(bytes[4]))) {
+        continue; // Preview10FrameTest checks these.
+      }
       SampleFrame frame = SampleFrame.fromBytes(bytes);
       assertThat(samples.contains(frame))
           .as("%s meant something else than %s; see docs/compatibility.md", release, frame)
@@ -51,14 +60,16 @@ class NetworkFormatTest {
   @MethodSource("lastRelease")
   @DisplayName("the fields of headers keep their numbers and types")
   void fields(Path release) throws IOException {
-    assertThat(fields()).containsAll(Files.readAllLines(release.resolve("fields.txt")));
+    List<String> today = new ArrayList<>(fields());
+    today.addAll(fields(MessageHeader.getDescriptor().getFile()));
+    assertThat(today).containsAll(Files.readAllLines(release.resolve("fields.txt")));
   }
 
   @Test
   @DisplayName("there are samples of all frames and requests")
   void samples() {
     List<SampleFrame> samples = SampleFrame.all();
-    assertThat(samples).extracting(SampleFrame::type).contains(FrameType.values());
+    assertThat(samples).extracting(SampleFrame::type).containsAll(EnumSet.complementOf(OLD_TYPES));
     List<?> actions = samples.stream()
         .filter(sample -> sample.content() instanceof ClientRequest)
         .map(sample -> ((ClientRequest) sample.content()).action().getClass())
@@ -70,7 +81,10 @@ class NetworkFormatTest {
 
   /** Returns a line for each field of a header and for each value of an enum. */
   static List<String> fields() {
-    FileDescriptor file = Hello.getDescriptor().getFile();
+    return fields(Hello.getDescriptor().getFile());
+  }
+
+  private static List<String> fields(FileDescriptor file) {
     Stream<String> fields = file.getMessageTypes().stream()
         .flatMap(header -> header.getFields().stream())
         .map(NetworkFormatTest::describe);

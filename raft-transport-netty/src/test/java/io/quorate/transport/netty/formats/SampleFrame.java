@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.formats;
 
-import static java.util.Objects.requireNonNull;
-
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import io.quorate.CommandDecision;
@@ -44,8 +42,6 @@ import io.quorate.transport.netty.codec.BytesPayload;
 import io.quorate.transport.netty.codec.Frame;
 import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.codec.MemberHosts;
-import io.quorate.transport.netty.codec.MergedMessages;
-import io.quorate.transport.netty.codec.MessageFrames;
 import io.quorate.transport.netty.codec.ProtocolException;
 import io.quorate.transport.netty.codec.Wire;
 import io.quorate.transport.netty.fixtures.Samples;
@@ -109,13 +105,9 @@ record SampleFrame(FrameType type, Object content) {
     List<SampleFrame> frames = new ArrayList<>(ofHandshake());
     frames.add(new SampleFrame(FrameType.PING, Ping.getDefaultInstance()));
     frames.add(new SampleFrame(FrameType.PONG, Pong.newBuilder().addReached("c").build()));
-    messages()
-        .map(message -> new SampleFrame(FrameType.MESSAGE, message))
-        .filter(frame -> frame.toBytes().length <= MAX_BYTES)
-        .forEach(frames::add);
-    messages()
-        .filter(message -> MergedMessages.sizeOf(message) > 0)
+    SampleMessages.ofEveryType(A, B).stream()
         .map(message -> new SampleFrame(FrameType.MESSAGES, message))
+        .filter(frame -> frame.toBytes().length <= MAX_BYTES)
         .forEach(frames::add);
     requests()
         .map(action -> new ClientRequest(new GroupId(7), 2_000, action))
@@ -130,11 +122,6 @@ record SampleFrame(FrameType type, Object content) {
       10, 0, 0, 2
     })))));
     return frames;
-  }
-
-  private static Stream<Message> messages() {
-    return Stream.concat(
-        SampleMessages.ofEveryType(A, B).stream(), SampleMessages.withExtensions(A, B).stream());
   }
 
   private static List<SampleFrame> ofHandshake() {
@@ -250,7 +237,7 @@ record SampleFrame(FrameType type, Object content) {
 
   byte[] toBytes() {
     if (content instanceof Message message) {
-      return type == FrameType.MESSAGE ? Wire.encode(message) : Wire.encodeMerged(List.of(message));
+      return Wire.encode(message);
     }
     if (content instanceof ClientRequest request) {
       return Wire.encode(type, REQUEST, new BytesPayload(request.toBytes()));
@@ -279,8 +266,7 @@ record SampleFrame(FrameType type, Object content) {
       case PONG -> frame.header(Pong.parser());
       case CHALLENGE -> frame.header(Challenge.parser());
       case PROOF -> frame.header(Proof.parser());
-      case MESSAGE -> requireNonNull(MessageFrames.decode(frame, A, B));
-      case MESSAGES -> Wire.decodeMerged(frame, A, B).get(0);
+      case MESSAGES, OLD_MESSAGE, OLD_MESSAGES -> Wire.messages(frame, A, B).getFirst();
       case GROUP -> frame.header(GroupIntroduction.parser());
       case ASK_GROUP -> frame.header(AskGroup.parser());
       case REQUEST -> ClientRequest.fromBytes(frame.payload());

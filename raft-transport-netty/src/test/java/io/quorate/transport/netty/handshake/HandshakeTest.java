@@ -128,11 +128,11 @@ class HandshakeTest {
   @Test
   @DisplayName("refuses a caller that only supports other versions of the protocol")
   void refusesOtherVersions() throws Exception {
-    assertThat(answerTo(hello().setMinVersion(6).setMaxVersion(7)))
+    assertThat(answerTo(hello().setMinVersion(7).setMaxVersion(8)))
         .isEqualTo(RefusalCode.REFUSAL_CODE_VERSION_MISMATCH);
     assertThat(recorderOfB.nextEvent())
-        .isEqualTo("refused a (127.0.0.1) VERSION_MISMATCH: node b supports versions 5 to 5"
-            + " of the protocol, and the caller 6 to 7");
+        .isEqualTo("refused a (127.0.0.1) VERSION_MISMATCH: node b supports versions 5 to 6"
+            + " of the protocol, and the caller 7 to 8");
   }
 
   @Test
@@ -140,7 +140,7 @@ class HandshakeTest {
   void agreesOnVersion() throws Exception {
     try (RawEnd end = RawEnd.connect(b.localAddress())) {
       Frame welcome = end.enter(hello().setMinVersion(1).setMaxVersion(9));
-      assertThat(welcome.header(Welcome.parser()).getVersion()).isEqualTo(5);
+      assertThat(welcome.header(Welcome.parser()).getVersion()).isEqualTo(6);
     }
     try (RawEnd end = RawEnd.connect(b.localAddress())) {
       Frame welcome = end.enter(hello().setMinVersion(4).setMaxVersion(5));

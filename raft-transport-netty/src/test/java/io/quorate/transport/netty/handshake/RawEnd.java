@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.handshake;
 
-import static java.util.Objects.requireNonNull;
-
 import com.google.protobuf.MessageLite;
 import io.quorate.message.Message;
 import io.quorate.model.Bytes;
@@ -19,7 +17,6 @@ import io.quorate.transport.netty.codec.BytesPayload;
 import io.quorate.transport.netty.codec.Frame;
 import io.quorate.transport.netty.codec.FrameDecoder;
 import io.quorate.transport.netty.codec.FrameType;
-import io.quorate.transport.netty.codec.MessageFrames;
 import io.quorate.transport.netty.codec.Versions;
 import io.quorate.transport.netty.codec.Wire;
 import io.quorate.transport.netty.connection.DialFailure;
@@ -45,11 +42,14 @@ import java.net.Socket;
 import java.net.SocketAddress;
 import java.net.SocketException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import javax.net.ssl.SSLException;
 
 /** One end of a connection whose frames the test itself sends and reads. */
 public final class RawEnd implements Closeable {
+  private final List<Message> unread = new ArrayList<>();
+
   public static final int MAGIC = Handshake.MAGIC;
 
   private static final int DEADLINE_MILLIS = 30_000;
@@ -228,11 +228,13 @@ public final class RawEnd implements Closeable {
 
   /** Waits for the next message, and ignores pings and introductions of groups. */
   public Message readMessage(NodeId from, NodeId to) throws IOException {
-    Frame frame = read();
-    while (frame.type() == FrameType.PING || frame.type() == FrameType.GROUP) {
-      frame = read();
+    while (unread.isEmpty()) {
+      Frame frame = read();
+      if (frame.type() != FrameType.PING && frame.type() != FrameType.GROUP) {
+        unread.addAll(Wire.messages(frame, from, to));
+      }
     }
-    return requireNonNull(MessageFrames.decode(frame, from, to));
+    return unread.removeFirst();
   }
 
   /** Waits until the other end closes the connection, and ignores what it still sends. */

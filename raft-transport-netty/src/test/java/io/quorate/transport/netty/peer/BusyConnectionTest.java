@@ -108,7 +108,7 @@ class BusyConnectionTest {
   private static byte[] prefixOfMessage(int bodyBytes) {
     ByteBuffer prefix = ByteBuffer.allocate(FrameDecoder.PREFIX_BYTES)
         .putInt(bodyBytes)
-        .putInt(FrameType.MESSAGE.code() << 24)
+        .putInt(FrameType.MESSAGES.code() << 24)
         .putInt(0);
     CRC32C checksum = new CRC32C();
     checksum.update(prefix.array(), 0, prefix.position());

@@ -5,14 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fixtures.Await;
 import io.quorate.fixtures.proxy.TcpProxy;
-import io.quorate.message.ExtensionMessage;
 import io.quorate.message.Message;
+import io.quorate.message.ServerMessage.StatusResponse;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;
 import io.quorate.model.ClusterView;
 import io.quorate.model.GroupId;
-import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
 import io.quorate.spi.Transport;
 import io.quorate.transport.netty.NettyTransport;
@@ -110,7 +109,7 @@ class ProxiedServerTest {
   }
 
   private static Message large() {
-    return new ExtensionMessage(LogId.FIRST, A, B, 1, 99, Bytes.wrap(new byte[BYTES]));
+    return new StatusResponse(A, B, 1, Bytes.wrap(new byte[BYTES]));
   }
 
   private void send(NettyTransport a) throws InterruptedException {

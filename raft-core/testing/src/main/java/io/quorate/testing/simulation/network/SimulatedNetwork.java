@@ -2,12 +2,13 @@
 package io.quorate.testing.simulation.network;
 
 import io.quorate.message.AppendEntriesResponse;
-import io.quorate.message.ExtensionMessage;
+import io.quorate.message.CheckMessage.CommitDelay;
+import io.quorate.message.CheckMessage.DigestReport;
+import io.quorate.message.CheckMessage.DigestVerdict;
 import io.quorate.message.Message;
+import io.quorate.message.Preview10;
 import io.quorate.message.SnapshotChunk;
 import io.quorate.message.SnapshotChunkResponse;
-import io.quorate.message.extension.PatienceMessage;
-import io.quorate.message.extension.StateCheck;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterView;
 import io.quorate.model.GroupId;
@@ -93,6 +94,7 @@ public final class SimulatedNetwork {
   private final Map<Link, Lane> lanes = new TreeMap<>();
   private final Set<Link> cut = new TreeSet<>();
   private @Nullable SimulatedNetwork overlapping;
+  private @Nullable NodeId ofLastRelease;
   private double loss;
   private double duplicate;
   private double reorder;
@@ -151,6 +153,11 @@ public final class SimulatedNetwork {
   public void overlap(SimulatedNetwork other) {
     overlapping = other;
     other.overlapping = this;
+  }
+
+  /** Lets the messages from and to a server pass through the forms of the last release. */
+  public void useOldForms(NodeId server) {
+    ofLastRelease = server;
   }
 
   /** Drops all messages from one server to another from now on. */
@@ -302,8 +309,9 @@ public final class SimulatedNetwork {
       count(chunk);
     } else if (message instanceof SnapshotChunkResponse) {
       chunksAnswered.merge(message.group(), 1L, Long::sum);
-    } else if (message instanceof ExtensionMessage extension
-        && (StateCheck.isIn(extension) || PatienceMessage.isIn(extension))) {
+    } else if (message instanceof DigestReport
+        || message instanceof DigestVerdict
+        || message instanceof CommitDelay) {
       noticesSent.merge(message.group(), 1L, Long::sum);
     }
     observer.sent(message);
@@ -360,7 +368,9 @@ public final class SimulatedNetwork {
       arrival = Math.max(arrival, lane.lastArrival);
       lane.lastArrival = arrival;
     }
-    time.at(arrival, () -> deliver(link, message));
+    boolean isOld = link.from.equals(ofLastRelease) || link.to.equals(ofLastRelease);
+    Message arriving = isOld ? Preview10.decode(Preview10.encode(message)) : message;
+    time.at(arrival, () -> deliver(link, arriving));
   }
 
   private void deliver(Link link, Message message) {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.simulation.network;
 
+import io.quorate.message.CoreMessage.Replaced;
 import io.quorate.message.Message;
 import io.quorate.message.SnapshotChunk;
-import io.quorate.message.extension.WaitMessage;
 import io.quorate.testing.simulation.time.VirtualTime;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -86,7 +86,7 @@ public final class ThrottledLink {
   /** Queues a message. Returns false if there is no room for it. */
   boolean add(Message message) {
     Connection connection =
-        message instanceof SnapshotChunk || WaitMessage.isReplacement(message) ? chunks : consensus;
+        message instanceof SnapshotChunk || message instanceof Replaced ? chunks : consensus;
     if (connection.waitingBytes >= MAX_WAITING_BYTES && size(message) > HEADER_BYTES) {
       return false;
     }

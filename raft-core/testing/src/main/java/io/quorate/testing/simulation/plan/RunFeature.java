@@ -107,6 +107,9 @@ public enum RunFeature {
   /** Links lose the acknowledgements of entries, and nothing else. */
   LOST_ACKNOWLEDGEMENTS(6, AcknowledgementScripts::draw),
 
+  /** One server speaks the forms of the last release. */
+  OLD_FORMS(4),
+
   // Only runs of the built-in workload have the following features; see isAboutLoad.
 
   /** The groups take turns on few threads, and each call of a state machine or the log is slow. */

@@ -3,9 +3,10 @@ package io.quorate.testing.simulation.run;
 
 import io.quorate.client.ClientResponse;
 import io.quorate.message.AdminResponse;
+import io.quorate.message.ForwardingMessage.Overloaded;
 import io.quorate.message.InstallSnapshot;
 import io.quorate.message.Message;
-import io.quorate.message.MessageCodec;
+import io.quorate.message.MessageEncoder;
 import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
 import java.lang.reflect.Method;
@@ -63,7 +64,7 @@ final class TraceHash {
     } else if (value instanceof Map<?, ?> map) {
       mixInOrder(map instanceof SortedMap<?, ?> ? map : new TreeMap<>(map));
     } else if (value instanceof Message message && hasOnlyData(message)) {
-      mix(MessageCodec.encode(message));
+      mix(MessageEncoder.encode(message));
     } else if (value instanceof ClientResponse response
         && response.outcome() != ClientResponse.Outcome.DONE) {
       mix(response.outcome()); // The content is a text for people.
@@ -81,7 +82,9 @@ final class TraceHash {
 
   /** Returns whether a message has bytes, and no text for people is among them. */
   private static boolean hasOnlyData(Message message) {
-    return !(message instanceof InstallSnapshot || message instanceof AdminResponse);
+    return !(message instanceof InstallSnapshot
+        || message instanceof AdminResponse
+        || message instanceof Overloaded);
   }
 
   private static @Nullable Object read(Record record, Method accessor) {

@@ -6,9 +6,8 @@ import io.quorate.core.RaftCore;
 import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
-import io.quorate.message.ExtensionMessage;
+import io.quorate.message.CheckMessage.Wait;
 import io.quorate.message.Message;
-import io.quorate.message.extension.WaitMessage;
 import io.quorate.model.GroupId;
 import io.quorate.model.RaftRole;
 import io.quorate.runtime.CoreObserver;
@@ -106,8 +105,7 @@ final class ServerObservers<C, R, S extends StateMachine<C, R>> {
   }
 
   private static boolean isSupport(Message message) {
-    return message instanceof ExtensionMessage extension
-        && WaitMessage.typeOf(extension) == WaitMessage.Signal.SUPPORT;
+    return message instanceof Wait wait && wait.signal() == Wait.Signal.SUPPORT;
   }
 
   private void countChallenge(Server<C, R, S> server, CoreStatus candidate) {

@@ -3,8 +3,8 @@ package io.quorate.testing.simulation.world;
 
 import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.Effect;
+import io.quorate.message.CheckMessage.Wait;
 import io.quorate.message.TimeoutNow;
-import io.quorate.message.extension.WaitMessage;
 import io.quorate.model.EntryKind;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
@@ -87,7 +87,8 @@ final class WaitingEvents {
 
   private static boolean isChallenge(Effect effect) {
     return effect instanceof Effect.SendCheck check
-        && WaitMessage.typeOf(check.message()) == WaitMessage.Signal.CHALLENGE;
+        && check.message() instanceof Wait wait
+        && wait.signal() == Wait.Signal.CHALLENGE;
   }
 
   private static boolean asksToCampaign(Effect effect) {

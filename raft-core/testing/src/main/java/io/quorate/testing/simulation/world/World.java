@@ -21,6 +21,7 @@ import io.quorate.testing.simulation.oracle.ObservedServer;
 import io.quorate.testing.simulation.plan.Action;
 import io.quorate.testing.simulation.plan.ActionText;
 import io.quorate.testing.simulation.plan.Plan;
+import io.quorate.testing.simulation.plan.RunFeature;
 import io.quorate.testing.simulation.plan.Settings;
 import io.quorate.testing.simulation.plan.VersionScripts;
 import io.quorate.testing.simulation.run.Run;
@@ -86,6 +87,9 @@ public final class World<C, R, S extends StateMachine<C, R>> {
       groups.add(further.apply(new GroupId(i)));
     }
     network = new SimulatedNetwork(time, settings.seed(), networkObserver());
+    if (settings.has(RunFeature.OLD_FORMS)) {
+      network.useOldForms(Settings.server(1 + Math.floorMod(settings.seed(), settings.voters())));
+    }
     servers = new SimulatedServers<>(run, network, all, groups);
     changes = new MembershipChanges<>(
         servers, group().clients().requests(), diskLossBudget(), run.violations());

@@ -49,8 +49,8 @@ final class TraceHashTest {
   void content() {
     assertThat(Stream.of(
                 new TimeoutNow(LOG, A, B, 1),
-                new ReadIndex(LOG, A, B, 1, 1),
-                new ReadIndex(LOG, A, B, 1, 2),
+                new ReadIndex(LOG, A, B, 1, 1, 0),
+                new ReadIndex(LOG, A, B, 1, 2, 0),
                 write(A, "x"),
                 write(B, "x"),
                 write(A, "y"),

@@ -7,7 +7,6 @@ import io.quorate.message.InstallSnapshot;
 import io.quorate.message.InstallSnapshotResponse;
 import io.quorate.message.Message;
 import io.quorate.message.ReadIndexResponse;
-import io.quorate.message.extension.ReadQuestion;
 import io.quorate.testing.scenario.syntax.Range;
 import java.util.Objects;
 import java.util.Set;
@@ -49,7 +48,7 @@ public record MessageFilter(
 
   /** Returns the name of a message's type. */
   public static String typeOf(Message message) {
-    return ReadQuestion.isIn(message) ? "ReadIndex" : message.getClass().getSimpleName();
+    return message.getClass().getSimpleName();
   }
 
   private boolean matchesEntries(Message message) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.transport.netty.codec;
+package io.quorate.transport.netty.preview10;
 
 import com.google.protobuf.ByteString;
 import io.quorate.message.AdminRequest;
@@ -11,13 +11,13 @@ import io.quorate.message.AppendEntriesResponse.Refused;
 import io.quorate.message.AppendEntriesResponse.Result;
 import io.quorate.message.CopiedEntries;
 import io.quorate.message.CopyEntries;
-import io.quorate.message.ExtensionMessage;
 import io.quorate.message.FollowerReport;
 import io.quorate.message.InstallSnapshot;
 import io.quorate.message.InstallSnapshotResponse;
 import io.quorate.message.Message;
 import io.quorate.message.PreVote;
 import io.quorate.message.PreVoteResponse;
+import io.quorate.message.Preview10;
 import io.quorate.message.Propose;
 import io.quorate.message.ProposeResponse;
 import io.quorate.message.ReadIndex;
@@ -41,6 +41,8 @@ import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.model.StateDigest;
+import io.quorate.transport.netty.codec.Frame;
+import io.quorate.transport.netty.codec.ProtocolException;
 import io.quorate.transport.netty.proto.AppendEntriesContent;
 import io.quorate.transport.netty.proto.AppendEntriesResponseContent;
 import io.quorate.transport.netty.proto.CopiedEntriesContent;
@@ -110,7 +112,7 @@ record HeaderReader(LogId log, NodeId from, NodeId to, long term, Frame frame) {
       case TIMEOUT_NOW -> new TimeoutNow(log, from, to, term);
       case READ_INDEX ->
         new ReadIndex(
-            log, from, to, term, count("request", header.getReadIndex().getRequest()));
+            log, from, to, term, count("request", header.getReadIndex().getRequest()), 0);
       case READ_INDEX_RESPONSE -> readIndexResponse(header.getReadIndexResponse());
       case COPY_ENTRIES -> copyEntries(header.getCopyEntries());
       case COPIED_ENTRIES -> copiedEntries(header.getCopiedEntries());
@@ -124,6 +126,7 @@ record HeaderReader(LogId log, NodeId from, NodeId to, long term, Frame frame) {
             to,
             term,
             header.getAdminRequest().getRequest(),
+            false,
             AdminRequest.Operation.fromBytes(frame.payload()));
       case ADMIN_RESPONSE ->
         new AdminResponse(
@@ -135,7 +138,8 @@ record HeaderReader(LogId log, NodeId from, NodeId to, long term, Frame frame) {
             AdminResponse.Outcome.fromBytes(frame.payload()));
       case SERVER_HEARTBEAT -> serverHeartbeat(header.getServerHeartbeat());
       case EXTENSION ->
-        new ExtensionMessage(log, from, to, term, header.getExtension().getKind(), frame.payload());
+        new Preview10.Extension(header.getExtension().getKind(), frame.payload())
+            .toMessage(log, from, to, term);
       case CONTENT_NOT_SET -> null;
     };
   }
@@ -316,6 +320,7 @@ record HeaderReader(LogId log, NodeId from, NodeId to, long term, Frame frame) {
         to,
         term,
         count("request", content.getRequest()),
+        false,
         commands.isEmpty() ? EntryKind.SESSION_COMMAND : commands.get(0).kind(),
         commands.stream().map(LogEntry::payload).toList());
   }
@@ -355,7 +360,8 @@ record HeaderReader(LogId log, NodeId from, NodeId to, long term, Frame frame) {
         count("last change", content.getLastChange()),
         count("heard change", content.getHeardChange()),
         content.getSpreadRequest(),
-        count("clock", content.getClockMillis()));
+        count("clock", content.getClockMillis()),
+        false);
   }
 
   static EntryId id(long index, long term) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.transport.netty.codec;
+package io.quorate.transport.netty.preview10;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
@@ -11,13 +11,12 @@ import io.quorate.message.AppendEntriesResponse.Accepted;
 import io.quorate.message.AppendEntriesResponse.Refused;
 import io.quorate.message.CopiedEntries;
 import io.quorate.message.CopyEntries;
-import io.quorate.message.ExtensionMessage;
 import io.quorate.message.FollowerReport;
-import io.quorate.message.InstallSnapshot;
 import io.quorate.message.InstallSnapshotResponse;
 import io.quorate.message.Message;
 import io.quorate.message.PreVote;
 import io.quorate.message.PreVoteResponse;
+import io.quorate.message.Preview10;
 import io.quorate.message.Propose;
 import io.quorate.message.ProposeResponse;
 import io.quorate.message.ReadIndex;
@@ -55,21 +54,12 @@ import io.quorate.transport.netty.proto.SnapshotChunkContent;
 import io.quorate.transport.netty.proto.SnapshotChunkResponseContent;
 import io.quorate.transport.netty.proto.TimeoutNowContent;
 import io.quorate.transport.netty.proto.VoteResponseContent;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Creates the header of a message: first the common fields, and then those of its type. Small
- * appends and acknowledgements usually travel as {@link MergedMessages} instead. So that class must
- * encode a new field of these messages too, or {@link MergedMessages#sizeOf} must return 0 for a
- * message that uses the field.
- */
-public record HeaderWriter(MessageHeader.Builder header) {
+/** Creates the header of a message: first the common fields, and then those of its type. */
+record HeaderWriter(MessageHeader.Builder header) {
 
-  /**
-   * Returns the header of a message.
-   *
-   * @throws IllegalArgumentException if the message is an {@link InstallSnapshot}
-   */
-  public static MessageHeader write(Message message) {
+  static MessageHeader write(Message message, Preview10.@Nullable Extension extension) {
     MessageHeader.Builder header =
         MessageHeader.newBuilder().setGroup(message.group().value()).setTerm(message.term());
     Fork fork = message.log().fork();
@@ -79,85 +69,90 @@ public record HeaderWriter(MessageHeader.Builder header) {
           .setIndex(fork.entry().index())
           .setTerm(fork.entry().term()));
     }
-    return new HeaderWriter(header).setContent(message).build();
+    return (extension == null
+            ? new HeaderWriter(header).setContent(message)
+            : header.setExtension(ExtensionContent.newBuilder().setKind(extension.kind())))
+        .build();
   }
 
   private MessageHeader.Builder setContent(Message message) {
-    return switch (message) {
-      case PreVote request ->
-        header.setPreVote(PreVoteContent.newBuilder()
-            .setLastIndex(request.last().index())
-            .setLastTerm(request.last().term()));
-      case PreVoteResponse response ->
-        header.setPreVoteResponse(VoteResponseContent.newBuilder()
-            .setGranted(response.granted())
-            .setDiskId(response.diskId())
-            .setRemovedAt(response.removedAt()));
-      case RequestVote request ->
-        header.setRequestVote(RequestVoteContent.newBuilder()
-            .setLastIndex(request.last().index())
-            .setLastTerm(request.last().term())
-            .setTransfer(request.transfer()));
-      case RequestVoteResponse response ->
-        header.setRequestVoteResponse(VoteResponseContent.newBuilder()
-            .setGranted(response.granted())
-            .setDiskId(response.diskId())
-            .setClockMillis(response.clockMillis()));
-      case AppendEntries request ->
-        header.setAppendEntries(AppendEntriesContent.newBuilder()
-            .setSession(request.session())
-            .setPreviousIndex(request.previous().index())
-            .setPreviousTerm(request.previous().term())
-            .setLeaderCommit(request.leaderCommit())
-            .setRound(request.round())
-            .setSilence(request.silence())
-            .setEntryCount(request.entries().size()));
-      case AppendEntriesResponse response -> set(response);
-      // Such a message says that the receiver has the content on its disk, which no sender knows.
-      case InstallSnapshot request ->
-        throw new IllegalArgumentException(request + " must be sent in chunks");
-      case InstallSnapshotResponse response ->
-        header.setInstallSnapshotResponse(InstallSnapshotResponseContent.newBuilder()
-            .setSession(response.session())
-            .setMatchIndex(response.matchIndex())
-            .setDiskId(response.diskId()));
-      case SnapshotChunk chunk -> set(chunk);
-      case SnapshotChunkResponse response -> set(response);
-      case TimeoutNow _ -> header.setTimeoutNow(TimeoutNowContent.getDefaultInstance());
-      case ReadIndex request ->
-        header.setReadIndex(ReadIndexContent.newBuilder().setRequest(request.request()));
-      case ReadIndexResponse response -> set(response);
-      case Propose request ->
-        header.setPropose(ProposeContent.newBuilder()
-            .setRequest(request.request())
-            .setCommandCount(request.commands().size()));
-      case ProposeResponse response ->
-        header.setProposeResponse(ProposeResponseContent.newBuilder()
-            .setRequest(response.request())
-            .setAppended(response.result() == ProposeResponse.Result.APPENDED)
-            .setOverloaded(response.result() == ProposeResponse.Result.OVERLOADED));
-      case CopyEntries request ->
-        header.setCopyEntries(CopyEntriesContent.newBuilder()
-            .setKnownIndex(request.known().index())
-            .setKnownTerm(request.known().term()));
-      case CopiedEntries answer ->
-        header.setCopiedEntries(CopiedEntriesContent.newBuilder()
-            .setPreviousIndex(answer.previous().index())
-            .setPreviousTerm(answer.previous().term())
-            .setEntryCount(answer.entries().size()));
-      case SeedReport report ->
-        header.setSeedReport(SeedReportContent.newBuilder()
-            .setDiskId(report.diskId())
-            .setConfiguration(configuration(report.configuration()))
-            .setFormed(report.isFormed()));
-      case AdminRequest request ->
-        header.setAdminRequest(AdminRequestContent.newBuilder().setRequest(request.request()));
-      case AdminResponse response ->
-        header.setAdminResponse(AdminResponseContent.newBuilder().setRequest(response.request()));
-      case ExtensionMessage extension ->
-        header.setExtension(ExtensionContent.newBuilder().setKind(extension.kind()));
-      case ServerHeartbeat heartbeat -> set(heartbeat);
-    };
+    if (message instanceof PreVote request) {
+      return header.setPreVote(PreVoteContent.newBuilder()
+          .setLastIndex(request.last().index())
+          .setLastTerm(request.last().term()));
+    } else if (message instanceof PreVoteResponse response) {
+      return header.setPreVoteResponse(VoteResponseContent.newBuilder()
+          .setGranted(response.granted())
+          .setDiskId(response.diskId())
+          .setRemovedAt(response.removedAt()));
+    } else if (message instanceof RequestVote request) {
+      return header.setRequestVote(RequestVoteContent.newBuilder()
+          .setLastIndex(request.last().index())
+          .setLastTerm(request.last().term())
+          .setTransfer(request.transfer()));
+    } else if (message instanceof RequestVoteResponse response) {
+      return header.setRequestVoteResponse(VoteResponseContent.newBuilder()
+          .setGranted(response.granted())
+          .setDiskId(response.diskId())
+          .setClockMillis(response.clockMillis()));
+    } else if (message instanceof AppendEntries request) {
+      return header.setAppendEntries(AppendEntriesContent.newBuilder()
+          .setSession(request.session())
+          .setPreviousIndex(request.previous().index())
+          .setPreviousTerm(request.previous().term())
+          .setLeaderCommit(request.leaderCommit())
+          .setRound(request.round())
+          .setSilence(request.silence())
+          .setEntryCount(request.entries().size()));
+    } else if (message instanceof AppendEntriesResponse response) {
+      return set(response);
+    } else if (message instanceof InstallSnapshotResponse response) {
+      return header.setInstallSnapshotResponse(InstallSnapshotResponseContent.newBuilder()
+          .setSession(response.session())
+          .setMatchIndex(response.matchIndex())
+          .setDiskId(response.diskId()));
+    } else if (message instanceof SnapshotChunk chunk) {
+      return set(chunk);
+    } else if (message instanceof SnapshotChunkResponse response) {
+      return set(response);
+    } else if (message instanceof TimeoutNow) {
+      return header.setTimeoutNow(TimeoutNowContent.getDefaultInstance());
+    } else if (message instanceof ReadIndex request) {
+      return header.setReadIndex(ReadIndexContent.newBuilder().setRequest(request.request()));
+    } else if (message instanceof ReadIndexResponse response) {
+      return set(response);
+    } else if (message instanceof Propose request) {
+      return header.setPropose(ProposeContent.newBuilder()
+          .setRequest(request.request())
+          .setCommandCount(request.commands().size()));
+    } else if (message instanceof ProposeResponse response) {
+      return header.setProposeResponse(ProposeResponseContent.newBuilder()
+          .setRequest(response.request())
+          .setAppended(response.result() == ProposeResponse.Result.APPENDED)
+          .setOverloaded(response.result() == ProposeResponse.Result.OVERLOADED));
+    } else if (message instanceof CopyEntries request) {
+      return header.setCopyEntries(CopyEntriesContent.newBuilder()
+          .setKnownIndex(request.known().index())
+          .setKnownTerm(request.known().term()));
+    } else if (message instanceof CopiedEntries answer) {
+      return header.setCopiedEntries(CopiedEntriesContent.newBuilder()
+          .setPreviousIndex(answer.previous().index())
+          .setPreviousTerm(answer.previous().term())
+          .setEntryCount(answer.entries().size()));
+    } else if (message instanceof SeedReport report) {
+      return header.setSeedReport(SeedReportContent.newBuilder()
+          .setDiskId(report.diskId())
+          .setConfiguration(configuration(report.configuration()))
+          .setFormed(report.isFormed()));
+    } else if (message instanceof AdminRequest request) {
+      return header.setAdminRequest(AdminRequestContent.newBuilder().setRequest(request.request()));
+    } else if (message instanceof AdminResponse response) {
+      return header.setAdminResponse(
+          AdminResponseContent.newBuilder().setRequest(response.request()));
+    } else if (message instanceof ServerHeartbeat heartbeat) {
+      return set(heartbeat);
+    }
+    throw new IllegalArgumentException("preview 10 has no form for " + message);
   }
 
   private MessageHeader.Builder set(AppendEntriesResponse response) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
+import io.quorate.message.FollowerReport;
 import io.quorate.message.Message;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryId;
@@ -14,15 +15,17 @@ import io.quorate.model.GroupId;
 import io.quorate.model.LogEntry;
 import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
+import io.quorate.model.StateDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.sessions.JqwikSession;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-class MergedMessagesTest {
+class MessageFrameTest {
   private static final NodeId FROM = NodeId.of("from");
   private static final NodeId TO = NodeId.of("to");
 
@@ -35,7 +38,7 @@ class MergedMessagesTest {
   }
 
   private static byte[] payload(Message... messages) {
-    byte[] frame = Wire.encodeMerged(List.of(messages));
+    byte[] frame = Wire.encode(List.of(messages));
     return Arrays.copyOfRange(frame, FrameDecoder.PREFIX_BYTES, frame.length);
   }
 
@@ -43,7 +46,7 @@ class MergedMessagesTest {
     read.clear();
     invalid.clear();
     Frame frame = new Frame(FrameType.MESSAGES, payload, 0, payload.length, 0);
-    MergedMessages.read(frame, FROM, TO, read::add, failure -> invalid.add(failure.getMessage()));
+    MessageFrame.read(frame, FROM, TO, read::add, failure -> invalid.add(failure.getMessage()));
   }
 
   private static List<Message> samples() {
@@ -54,7 +57,7 @@ class MergedMessagesTest {
         Arbitraries.longs().between(1, Message.MAX_COUNT));
     List<Message> samples = new ArrayList<>();
     JqwikSession.run("1", () -> any.messages().sampleStream().limit(1_000).forEach(samples::add));
-    samples.removeIf(message -> MergedMessages.sizeOf(message) == 0);
+
     return samples;
   }
 
@@ -72,13 +75,43 @@ class MergedMessagesTest {
     }
   }
 
+  /** The numbers are those of a cluster that has run for some months. */
   @Test
-  void forksAndLargeAppendsKeepTheirOwnFrames() {
-    LogId forked = new LogId(GroupId.FIRST, new Fork(1, new EntryId(1, 1)));
+  void usualMessagesAreSmallerThanInPreview10() {
+    long now = 1_800_000_000_000L;
+    EntryId previous = new EntryId(100_000_000, 20);
+    List<LogEntry> entries = List.of(
+        new LogEntry(previous.index() + 1, 20, now, EntryKind.SESSION_COMMAND, Bytes.EMPTY));
+    Message append = new AppendEntries(
+        LogId.FIRST, FROM, TO, 20, 3, previous, entries, previous.index(), 50_000);
+    Message heartbeat = new AppendEntries(
+        LogId.FIRST, FROM, TO, 20, 3, previous, List.of(), previous.index(), 50_000);
+    FollowerReport report = new FollowerReport(
+        previous.index(),
+        0,
+        false,
+        false,
+        900_000_000,
+        1_000_000_000,
+        false,
+        false,
+        false,
+        now,
+        new StateDigest(previous.index(), -1));
+    Message acknowledgement = new AppendEntriesResponse(
+        LogId.FIRST,
+        FROM,
+        TO,
+        20,
+        3,
+        50_000,
+        new AppendEntriesResponse.Accepted(previous.index()),
+        -1,
+        report);
 
-    assertThat(MergedMessages.sizeOf(append(forked, 0, 1))).isZero();
-    assertThat(MergedMessages.sizeOf(append(LogId.FIRST, 0, MergedMessages.MAX_MESSAGE_BYTES)))
-        .isZero();
+    // Preview 10 needs 87, 66 and 110 bytes.
+    assertThat(Stream.of(append, heartbeat, acknowledgement).map(MessageFrame::sizeOf))
+        .containsExactly(39L, 25L, 62L);
   }
 
   @Test
@@ -87,7 +120,7 @@ class MergedMessagesTest {
     read(payload(valid, append(LogId.FIRST, -1, 1), valid));
 
     assertThat(read).containsExactly(valid, valid);
-    assertThat(invalid).singleElement().asString().contains("leader commit");
+    assertThat(invalid).singleElement().asString().contains("count -1");
   }
 
   @Test
@@ -97,7 +130,7 @@ class MergedMessagesTest {
     for (int at = whole.length / 2; at < whole.length - 1; at++) {
       read(Arrays.copyOf(whole, at + 1));
       assertThat(read).containsExactly(valid);
-      assertThat(invalid).containsExactly("a merged message is incomplete");
+      assertThat(invalid).containsExactly("a message has an impossible size");
       for (int value : new int[] {0, 2, 40, 127, 255}) {
         byte[] damaged = whole.clone();
         damaged[at] = (byte) value;
@@ -109,9 +142,13 @@ class MergedMessagesTest {
   }
 
   @Test
-  void anOversizeFrameIsNotRead() {
-    read(new byte[Batch.MAX_BYTES + 1]);
+  void onlyOneMessageMayFillALargeFrame() {
+    Message large = append(LogId.FIRST, 0, Batch.MAX_BYTES);
+    read(payload(large));
+    assertThat(read).containsExactly(large);
 
-    assertThat(invalid).singleElement().asString().contains("exceeds the limit");
+    read(payload(append(LogId.FIRST, 0, 1), large));
+    assertThat(read).isEmpty();
+    assertThat(invalid).containsExactly("a message has an impossible size");
   }
 }

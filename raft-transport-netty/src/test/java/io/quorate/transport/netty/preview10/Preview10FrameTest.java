@@ -1,13 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.transport.netty.codec;
+package io.quorate.transport.netty.preview10;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import io.quorate.fixtures.Frozen;
+import io.quorate.message.AdminResponse;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.InstallSnapshot;
 import io.quorate.message.Message;
+import io.quorate.message.Propose;
+import io.quorate.message.ProposeResponse;
 import io.quorate.message.SnapshotChunk;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
@@ -17,20 +21,30 @@ import io.quorate.model.LogEntry;
 import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
 import io.quorate.model.SnapshotMetadata;
+import io.quorate.testing.contract.SampleMessages;
+import io.quorate.transport.netty.codec.Frame;
+import io.quorate.transport.netty.codec.FrameType;
+import io.quorate.transport.netty.codec.ProtocolException;
+import io.quorate.transport.netty.codec.Wire;
 import io.quorate.transport.netty.proto.AppendEntriesContent;
 import io.quorate.transport.netty.proto.InstallSnapshotResponseContent;
 import io.quorate.transport.netty.proto.MessageHeader;
 import io.quorate.transport.netty.proto.ReadIndexContent;
 import io.quorate.transport.netty.proto.SnapshotChunkContent;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.Collections;
+import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-class MessageFramesTest {
+class Preview10FrameTest {
   private static final NodeId FROM = NodeId.of("from");
   private static final NodeId TO = NodeId.of("to");
   private static final InstallSnapshot INSTALL = new InstallSnapshot(
@@ -44,20 +58,45 @@ class MessageFramesTest {
       new SnapshotChunk(INSTALL, 100, 77, 20, Bytes.utf8("0123456789"), false);
 
   @Test
-  @DisplayName("puts the bytes of a chunk behind its header, not into it")
-  void chunkBytesStayRaw() {
-    assertThat(MessageFrames.payload(CHUNK).size()).isEqualTo(10);
-    assertThat(HeaderWriter.write(CHUNK).getSnapshotChunk().getConfiguration())
-        .isEqualTo(
-            ByteString.copyFrom(INSTALL.snapshot().configuration().toBytes().toByteArray()));
+  @DisplayName("the frames that preview 10 has written keep their meanings and their bytes")
+  void frozen() throws IOException {
+    NodeId a = NodeId.of("a");
+    NodeId b = NodeId.of("b");
+    List<Message> samples = SampleMessages.ofEveryType(a, b);
+    Set<FrameType> checked = new HashSet<>();
+    for (String line : Files.readAllLines(
+        new Frozen("raft-transport-netty", "frames.txt").files().getFirst())) {
+      byte[] bytes = HexFormat.of().parseHex(line);
+      Frame frame = Wire.decode(bytes).getFirst();
+      // The samples of extensions have invented kinds.
+      boolean isSingle = frame.type() == FrameType.OLD_MESSAGE
+          && !frame.header(MessageHeader.parser()).hasExtension();
+      if (isSingle || frame.type() == FrameType.OLD_MESSAGES) {
+        Message message = Wire.messages(frame, a, b).getFirst();
+        assertThat(samples).contains(message);
+        checked.add(frame.type());
+        if (isSingle && !hasInventedNumber(message)) {
+          assertThat(Wire.encodeOld(message)).as("%s", message).isEqualTo(bytes);
+        }
+      }
+    }
+    assertThat(checked).hasSize(2);
+  }
+
+  private static boolean hasInventedNumber(Message message) {
+    return (message instanceof Propose request && request.request() == 0)
+        || (message instanceof ProposeResponse response && response.request() == 0)
+        || (message instanceof AdminResponse answer
+            && answer.outcome() instanceof AdminResponse.Changed);
   }
 
   @Test
-  @DisplayName("refuses to encode a snapshot that is not in chunks")
-  void refusesSnapshotItself() {
-    assertThatThrownBy(() -> HeaderWriter.write(INSTALL))
-        .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("must be sent in chunks");
+  @DisplayName("puts the bytes of a chunk behind its header, not into it")
+  void chunkBytesStayRaw() {
+    assertThat(OldFrame.of(CHUNK).payload().size()).isEqualTo(10);
+    assertThat(OldFrame.of(CHUNK).header().getSnapshotChunk().getConfiguration())
+        .isEqualTo(
+            ByteString.copyFrom(INSTALL.snapshot().configuration().toBytes().toByteArray()));
   }
 
   @Test
@@ -90,9 +129,9 @@ class MessageFramesTest {
   void refusesNegativeNumbers() {
     MessageHeader.Builder header = MessageHeader.newBuilder()
         .setInstallSnapshotResponse(InstallSnapshotResponseContent.newBuilder().setMatchIndex(-5));
-    assertRefused(Wire.encode(FrameType.MESSAGE, header.build()), "match index");
+    assertRefused(Wire.encode(FrameType.OLD_MESSAGE, header.build()), "match index");
     header.setTerm(-5);
-    assertRefused(Wire.encode(FrameType.MESSAGE, header.build()), "term");
+    assertRefused(Wire.encode(FrameType.OLD_MESSAGE, header.build()), "term");
   }
 
   @Test
@@ -108,18 +147,18 @@ class MessageFramesTest {
         .build();
     assertRefused(
         Wire.encode(
-            FrameType.MESSAGE,
+            FrameType.OLD_MESSAGE,
             MessageHeader.newBuilder().setTerm(1).setAppendEntries(afterHuge).build()),
         "index 9223372036854775806 is above");
     assertRefused(
         Wire.encode(
-            FrameType.MESSAGE,
+            FrameType.OLD_MESSAGE,
             MessageHeader.newBuilder()
                 .setTerm(Long.MAX_VALUE)
                 .setReadIndex(ReadIndexContent.getDefaultInstance())
                 .build()),
         "term 9223372036854775807 is above");
-    assertRefused(Wire.encode(append(huge, EntryKind.COMMAND, Bytes.EMPTY)), "term");
+    assertRefused(Wire.encodeOld(append(huge, EntryKind.COMMAND, Bytes.EMPTY)), "term");
   }
 
   @Test
@@ -128,7 +167,7 @@ class MessageFramesTest {
     List<Long> many = Collections.nCopies(70_000, 1L);
     assertRefused(
         Wire.encode(
-            FrameType.MESSAGE,
+            FrameType.OLD_MESSAGE,
             MessageHeader.newBuilder()
                 .setSnapshotChunk(SnapshotChunkContent.newBuilder().addAllLeftOut(many))
                 .build()),
@@ -143,9 +182,9 @@ class MessageFramesTest {
         new SnapshotMetadata(new EntryId(9, 1), ClusterConfiguration.ofVoters(members), 1);
     Message chunk = new SnapshotChunk(
         new InstallSnapshot(LogId.FIRST, FROM, TO, 1, 1, large), 0, 0, 0, Bytes.EMPTY, false);
-    byte[] frame = Wire.encode(chunk);
+    byte[] frame = Wire.encodeOld(chunk);
     assertThat(frame).hasSizeGreaterThan(Frame.MAX_HEADER_BYTES);
-    assertThat(MessageFrames.decode(Wire.decode(frame).get(0), FROM, TO)).isEqualTo(chunk);
+    assertThat(Wire.messages(Wire.decode(frame).get(0), FROM, TO)).containsExactly(chunk);
   }
 
   @Test
@@ -158,11 +197,11 @@ class MessageFramesTest {
   @DisplayName("refuses entries whose payload the core could not read")
   void refusesUnreadableEntries() throws ProtocolException {
     Bytes garbage = Bytes.utf8("any payload");
-    assertRefused(Wire.encode(append(1, EntryKind.CONFIGURATION, garbage)), "configuration");
-    assertRefused(Wire.encode(append(1, EntryKind.OUTCOME, Bytes.utf8("short"))), "outcome");
+    assertRefused(Wire.encodeOld(append(1, EntryKind.CONFIGURATION, garbage)), "configuration");
+    assertRefused(Wire.encodeOld(append(1, EntryKind.OUTCOME, Bytes.utf8("short"))), "outcome");
     Message command = append(1, EntryKind.COMMAND, garbage);
-    assertThat(MessageFrames.decode(Wire.decode(Wire.encode(command)).get(0), FROM, TO))
-        .isEqualTo(command);
+    assertThat(Wire.messages(Wire.decode(Wire.encodeOld(command)).get(0), FROM, TO))
+        .containsExactly(command);
   }
 
   private static Message append(long term, EntryKind kind, Bytes payload) {
@@ -171,17 +210,17 @@ class MessageFramesTest {
   }
 
   private static void assertRefused(Consumer<SnapshotChunkContent.Builder> change) {
-    MessageHeader.Builder header = HeaderWriter.write(CHUNK).toBuilder();
+    MessageHeader.Builder header = OldFrame.of(CHUNK).header().toBuilder();
     change.accept(header.getSnapshotChunkBuilder());
     assertRefused(
-        Wire.encode(FrameType.MESSAGE, header.build(), MessageFrames.payload(CHUNK)),
+        Wire.encode(FrameType.OLD_MESSAGE, header.build(), OldFrame.of(CHUNK).payload()),
         "invalid message");
   }
 
   private static void assertRefused(byte[] frame, String why) {
     List<Frame> frames = Wire.decode(frame);
     assertThat(frames).hasSize(1);
-    assertThatThrownBy(() -> MessageFrames.decode(frames.get(0), FROM, TO))
+    assertThatThrownBy(() -> Wire.messages(frames.get(0), FROM, TO))
         .isInstanceOf(ProtocolException.class)
         .hasMessageContaining(why);
   }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.transport.netty.codec;
+package io.quorate.transport.netty.preview10;
 
-import static io.quorate.transport.netty.codec.HeaderReader.count;
+import static io.quorate.transport.netty.preview10.HeaderReader.count;
 
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
@@ -15,15 +15,16 @@ import io.quorate.model.LogEntry;
 import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
 import io.quorate.model.StateDigest;
+import io.quorate.transport.netty.codec.Batch;
+import io.quorate.transport.netty.codec.Frame;
+import io.quorate.transport.netty.codec.ProtocolException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Small appends and acknowledgements that share a frame. They are nearly all messages of a busy
- * server, and a protobuf header and two checksums for each would cost more than their content.
+ * Reads the small appends and acknowledgements that share a frame.
  *
  * <pre>
  *   each message     size of the rest (4)  kind (1)  flags (1)  group  term  session  round
@@ -32,22 +33,14 @@ import java.util.function.Consumer;
  *                    clock  digest index  digest
  * </pre>
  *
- * <p>A field without a size has 8 bytes. The format cannot grow, so a message with any other field,
- * such as a fork, keeps a frame of its own. Not safe for use by several threads.
- *
- * <p>Any other frame ends the shared one, which keeps the order. Whether a message is dropped is
- * decided before it joins.
+ * <p>A field without a size has 8 bytes.
  */
-public final class MergedMessages implements FrameEncoder.Payload {
-  /** Size of the largest message that shares a frame. */
-  static final int MAX_MESSAGE_BYTES = 8 << 10;
+final class MergedMessages {
 
   private static final byte APPEND = 1;
   private static final byte ACKNOWLEDGEMENT = 2;
 
   private static final int COMMON_BYTES = Integer.BYTES + 2 + 4 * Long.BYTES;
-  private static final int APPEND_BYTES = COMMON_BYTES + 3 * Long.BYTES + Integer.BYTES;
-  private static final int ACKNOWLEDGEMENT_BYTES = COMMON_BYTES + 9 * Long.BYTES;
 
   // The flags. An append has only the first one.
   private static final int QUIESCENT = 1;
@@ -56,72 +49,7 @@ public final class MergedMessages implements FrameEncoder.Payload {
   private static final int DISK_FULL = 8;
   private static final int RELAYED = 16;
 
-  private final List<Message> messages = new ArrayList<>();
-  private int size;
-
-  /** Returns the size of a message in a shared frame, or 0 if it needs a frame of its own. */
-  public static int sizeOf(Message message) {
-    if (!message.log().fork().equals(Fork.NONE)) {
-      return 0;
-    } else if (message instanceof AppendEntries append) {
-      long bytes = APPEND_BYTES + new EntriesPayload(append.entries()).size();
-      return bytes <= MAX_MESSAGE_BYTES ? (int) bytes : 0;
-    }
-    return message instanceof AppendEntriesResponse answer && answer.result() instanceof Accepted
-        ? ACKNOWLEDGEMENT_BYTES
-        : 0;
-  }
-
-  /** Adds a message, for which {@link #sizeOf} has returned this positive number. */
-  public void add(Message message, int bytes) {
-    messages.add(message);
-    size += bytes;
-  }
-
-  @Override
-  public long size() {
-    return size;
-  }
-
-  @Override
-  public void writeTo(ByteBuffer out) {
-    for (Message message : messages) {
-      int start = out.position();
-      out.position(start + Integer.BYTES);
-      if (message instanceof AppendEntries append) {
-        write(append, out);
-      } else {
-        write((AppendEntriesResponse) message, out);
-      }
-      out.putInt(start, out.position() - start - Integer.BYTES);
-    }
-  }
-
-  private static void write(AppendEntries append, ByteBuffer out) {
-    out.put(APPEND).put((byte) (append.silence() ? QUIESCENT : 0));
-    out.putLong(append.group().value()).putLong(append.term());
-    out.putLong(append.session()).putLong(append.round());
-    out.putLong(append.previous().index()).putLong(append.previous().term());
-    out.putLong(append.leaderCommit()).putInt(append.entries().size());
-    new EntriesPayload(append.entries()).writeTo(out);
-  }
-
-  private static void write(AppendEntriesResponse answer, ByteBuffer out) {
-    FollowerReport report = answer.report();
-    int flags = (report.silent() ? QUIESCENT : 0)
-        | (report.appliedBefore() ? APPLIED_BEFORE : 0)
-        | (report.needsSnapshot() ? NEEDS_SNAPSHOT : 0)
-        | (report.diskFull() ? DISK_FULL : 0)
-        | (report.copies() ? RELAYED : 0);
-    out.put(ACKNOWLEDGEMENT).put((byte) flags);
-    out.putLong(answer.group().value()).putLong(answer.term());
-    out.putLong(answer.session()).putLong(answer.round());
-    out.putLong(((Accepted) answer.result()).matchIndex()).putLong(answer.diskId());
-    out.putLong(report.lastApplied()).putLong(report.failedIndex());
-    out.putLong(report.promiseNanos()).putLong(report.electionTimeoutNanos());
-    out.putLong(report.clockMillis());
-    out.putLong(report.digest().index()).putLong(report.digest().value());
-  }
+  private MergedMessages() {}
 
   /**
    * Reads the messages of a frame, in order. An invalid message costs no other one, unless its size
@@ -130,7 +58,7 @@ public final class MergedMessages implements FrameEncoder.Payload {
    * @param from server at the other end of the connection
    * @param to this server
    */
-  public static void read(
+  static void read(
       Frame frame,
       NodeId from,
       NodeId to,

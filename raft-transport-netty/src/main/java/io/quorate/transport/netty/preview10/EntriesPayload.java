@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.transport.netty.codec;
+package io.quorate.transport.netty.preview10;
 
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;
 import io.quorate.model.internal.CommandOutcome;
+import io.quorate.transport.netty.codec.FrameEncoder;
+import io.quorate.transport.netty.codec.ProtocolException;
 import java.nio.ByteBuffer;
 import java.util.List;
 
