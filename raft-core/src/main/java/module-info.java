@@ -100,6 +100,7 @@ module io.quorate {
       quorate.cli;
   exports io.quorate.model.internal to
       quorate.cli,
+      io.quorate.json,
       io.quorate.rehearsal,
       io.quorate.spring,
       io.quorate.testing,

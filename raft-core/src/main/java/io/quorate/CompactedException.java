@@ -6,15 +6,21 @@ package io.quorate;
  * change feed} has asked for, because log compaction has removed them. Another server may still
  * have them. Otherwise, read the present state, and continue from there.
  */
-public final class CompactedException extends RaftException {
+public sealed class CompactedException extends RaftException permits HistoryReplacedException {
   private static final long serialVersionUID = 1;
 
   private final long firstIndex;
 
   /** Creates the exception with the first index from which the server has all commands. */
   public CompactedException(long firstIndex) {
-    super("a snapshot has replaced the commands before index " + firstIndex
-        + ": read the present state, and then the changes after it");
+    this(
+        "a snapshot has replaced the commands before index " + firstIndex
+            + ": read the present state, and then the changes after it",
+        firstIndex);
+  }
+
+  CompactedException(String message, long firstIndex) {
+    super(message);
     this.firstIndex = firstIndex;
   }
 

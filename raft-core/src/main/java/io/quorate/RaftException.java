@@ -39,9 +39,9 @@ import org.jspecify.annotations.Nullable;
  * <h2>Other requests</h2>
  *
  * A read can also fail with a {@link ReadTimeoutException}, and a reader of the change feed with a
- * {@link CompactedException}. The requests of operators can fail with a
- * {@link MembershipChangeException}, a {@link TransferFailedException} or a
- * {@link SnapshotFailedException}.
+ * {@link CompactedException}, and both with a {@link HistoryReplacedException}. The requests of
+ * operators can fail with a {@link MembershipChangeException}, a {@link TransferFailedException} or
+ * a {@link SnapshotFailedException}.
  *
  * <h2>Corner cases</h2>
  *

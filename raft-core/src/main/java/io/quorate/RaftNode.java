@@ -185,7 +185,7 @@ public interface RaftNode<C, R> extends AutoCloseable {
   /** Reads with this consistency and timeout; see {@link #read(Supplier)}. */
   <T> CompletableFuture<T> read(Supplier<T> query, ReadConsistency consistency, Duration timeout);
 
-  /** Reads, and tells the index of the state that the query has seen. */
+  /** Reads, and tells the index and the cursor of the state that the query has seen. */
   default <T> CompletableFuture<Indexed<T>> readIndexed(
       Supplier<T> query, ReadConsistency consistency) {
     throw new UnsupportedOperationException("this node cannot tell the index of a read");
@@ -239,13 +239,13 @@ public interface RaftNode<C, R> extends AutoCloseable {
   }
 
   /**
-   * Reads the change feed: the commands that the cluster has applied, in order, from an index on.
-   * Use it for change data capture, to keep another system up to date, such as a search index:
+   * Reads the change feed: the commands that the cluster has applied, in order, after a cursor. Use
+   * it for change data capture, to keep another system up to date, such as a search index:
    *
    * <pre>{@code
-   * Changes<Command> changes = node.changes(next).join();
+   * Changes<Command> changes = node.changes(cursor).join();
    * changes.entries().forEach(searchIndex::update);
-   * next = changes.next();
+   * cursor = changes.cursor();
    * }</pre>
    *
    * <p>All servers give the same commands, so a reader can continue on any of them. Commands that
@@ -254,10 +254,25 @@ public interface RaftNode<C, R> extends AutoCloseable {
    *
    * <p>The timeout is {@link RaftConfig#requestTimeout}.
    *
-   * @param from index of the first entry that can be in the answer. The first entry of a log has
-   *     the index 1.
+   * @param cursor {@link Changes#START}, or the cursor of an answer, a write or a read
    * @return completes as soon as there is a command, or with an empty list at the timeout. It fails
-   *     with a {@link CompactedException} if this server no longer has all these commands.
+   *     with a {@link CompactedException} if this server no longer has all these commands, which is
+   *     a {@link HistoryReplacedException} if the cursor comes from another history.
+   * @throws IllegalArgumentException if the text is no cursor
+   */
+  default CompletableFuture<Changes<C>> changes(String cursor) {
+    throw new UnsupportedOperationException("this node has no cursors");
+  }
+
+  /** Returns applied commands with this timeout; see {@link #changes(String)}. */
+  default CompletableFuture<Changes<C>> changes(String cursor, Duration timeout) {
+    throw new UnsupportedOperationException("this node has no cursors");
+  }
+
+  /**
+   * Returns the applied commands from an index on, which is at least 1. Unlike
+   * {@link #changes(String)}, it notices another history only as {@link ReadConsistency#atLeast}
+   * does.
    */
   CompletableFuture<Changes<C>> changes(long from);
 

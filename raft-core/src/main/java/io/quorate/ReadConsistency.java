@@ -3,6 +3,8 @@ package io.quorate;
 
 import static java.util.Objects.requireNonNull;
 
+import io.quorate.model.internal.Cursor;
+
 /**
  * The consistency level of a read, which limits how stale its result can be. A stronger level has a
  * higher latency.
@@ -33,9 +35,11 @@ public sealed interface ReadConsistency {
 
   /**
    * Returns a consistency for which the read sees at least all entries up to this index. The server
-   * waits until it has applied them, and reads its own state without asking another server.
+   * waits until it has applied them, and reads its own state.
    *
-   * <p>With the largest index that a client has seen, its reads are monotonic.
+   * <p>The read fails with a {@link HistoryReplacedException} if the index lies more than one entry
+   * beyond the cluster's log. Prefer {@link #after(String)}, because a bare index cannot tell its
+   * entry from one that has replaced it.
    */
   static ReadConsistency atLeast(long index) {
     return new AtLeast(index);
@@ -45,10 +49,22 @@ public sealed interface ReadConsistency {
    * Returns a consistency for which the read sees at least this write and everything before it. Use
    * it for read-your-writes consistency on any server.
    *
-   * <p>The read is not linearizable: it may miss later writes of others, even completed ones.
+   * <p>The read is not linearizable: it may miss later writes of others, even completed ones. It
+   * fails with a {@link HistoryReplacedException} if the cluster has lost the write.
    */
   static ReadConsistency after(Applied<?> write) {
-    return atLeast(requireNonNull(write, "write").index());
+    return new AtLeast(requireNonNull(write, "write").index(), write.cursor());
+  }
+
+  /**
+   * Returns a consistency for which the read sees at least the entry of a cursor, or fails with a
+   * {@link HistoryReplacedException} if the cluster does not have that entry. With the cursor of a
+   * client's last write or {@linkplain RaftNode#readIndexed read}, its reads are monotonic.
+   *
+   * @throws IllegalArgumentException if the text is no cursor
+   */
+  static ReadConsistency after(String cursor) {
+    return new AtLeast(Cursor.parse(requireNonNull(cursor, "cursor")).index(), cursor);
   }
 
   /** See {@link #LINEARIZABLE}. */
@@ -60,6 +76,17 @@ public sealed interface ReadConsistency {
   /** See {@link #LOCAL}. */
   record Local() implements ReadConsistency {}
 
-  /** See {@link #atLeast}. */
-  record AtLeast(long index) implements ReadConsistency {}
+  /** See {@link #atLeast} and {@link #after(String)}. The cursor is empty for a bare index. */
+  record AtLeast(long index, String cursor) implements ReadConsistency {
+    /** Creates the consistency for a bare index. */
+    public AtLeast(long index) {
+      this(index, "");
+    }
+
+    public AtLeast {
+      if (!cursor.isEmpty() && Cursor.parse(cursor).index() > index) {
+        throw new IllegalArgumentException("the cursor lies beyond the index " + index);
+      }
+    }
+  }
 }

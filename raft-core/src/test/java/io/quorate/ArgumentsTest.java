@@ -117,7 +117,8 @@ class ArgumentsTest {
   @DisplayName("the exception for a null argument names the argument")
   @SuppressWarnings("NullAway") // on purpose
   void namesNullArguments() {
-    refusesNull("write", () -> ReadConsistency.after(null));
+    refusesNull("write", () -> ReadConsistency.after((Applied<?>) null));
+    refusesNull("cursor", () -> ReadConsistency.after((String) null));
     refusesNull("command", () -> node.propose(null));
     refusesNull("timeout", () -> node.propose("x", null));
     refusesNull("query", () -> node.read(null));

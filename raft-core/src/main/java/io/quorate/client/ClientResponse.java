@@ -41,7 +41,10 @@ public record ClientResponse(Outcome outcome, long index, long term, Bytes conte
     REFUSED(8),
     /** The command succeeded, and its result is null. */
     DONE_WITH_NULL(9),
-    /** A snapshot has replaced the commands. The index is the first one that is available. */
+    /**
+     * A snapshot has replaced the commands, or another history has if there is a text. The index is
+     * the first one that is available.
+     */
     COMPACTED(10);
 
     private static final List<Outcome> ALL = List.of(values());

@@ -32,6 +32,7 @@ public final class ExpectedIdentity<A> {
   private final Set<A> given;
 
   private GroupIdentity identity = GroupIdentity.NONE_YET;
+  private String history = "";
   private Fields expectation = IdentityFields.ANY;
 
   /** The last argument and result of {@link #addTo}. Most commands have the same fields. */
@@ -58,6 +59,11 @@ public final class ExpectedIdentity<A> {
     return identity;
   }
 
+  /** Returns the name that cursors give to the log of the group, unless it is forked. */
+  public String history() {
+    return history;
+  }
+
   /** Takes an identity for which a given address vouches, unless the client has one. */
   public void learn(GroupIdentity named) {
     if (!identity.isKnown() && named.isKnown()) {
@@ -69,6 +75,7 @@ public final class ExpectedIdentity<A> {
     expectation = IdentityFields.expecting(named);
     lastFields = null;
     identity = named;
+    history = named.history(0);
   }
 
   /** Returns the fields of a request to this address, with the expectation. */

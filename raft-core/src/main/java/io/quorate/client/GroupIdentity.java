@@ -57,6 +57,11 @@ public record GroupIdentity(Bytes bytes) {
     return new GroupIdentity(Bytes.wrap(HexFormat.of().parseHex(text)));
   }
 
+  /** Returns the name that cursors give to a fork of this group, or none without an identity. */
+  public String history(long fork) {
+    return isKnown() ? this + "/" + Long.toHexString(fork) : "";
+  }
+
   public boolean isKnown() {
     return !bytes.equals(NONE_YET.bytes);
   }

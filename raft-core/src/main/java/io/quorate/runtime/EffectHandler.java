@@ -127,6 +127,7 @@ final class EffectHandler<C, R> {
       }
       case Effect.ClusterKnown _ -> {
         sender.update(coreHandle.id(), coreHandle.view());
+        coreHandle.history().onChange();
         logIdentity();
       }
       case Effect.ClusterAwaited awaited ->
@@ -217,6 +218,9 @@ final class EffectHandler<C, R> {
   private void apply(Effect.Apply apply) {
     List<LogEntry> entries = apply.entries();
     ArrayDeque<PendingProposal<C, R>> settled = parts.proposals.open().settledBy(apply);
+    for (PendingProposal<C, R> proposal : settled) {
+      proposal.committedIn(coreHandle.history().name());
+    }
     handOut(new ApplyWorker.Entries<>(apply, settled, settled.isEmpty() && canWait(apply)));
     parts.reads.onHandedOut(entries.getLast().index());
   }
@@ -261,6 +265,7 @@ final class EffectHandler<C, R> {
         coreHandle.status().self(),
         followed.sender(),
         followed.fork());
+    coreHandle.history().onChange();
     parts.proposals.open().onForkFollowed();
     parts.reads.onForkFollowed();
   }

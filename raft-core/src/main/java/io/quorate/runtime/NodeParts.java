@@ -39,6 +39,7 @@ import io.quorate.runtime.multigroup.ElectionPermit;
 import io.quorate.runtime.proposal.PendingProposal;
 import io.quorate.runtime.proposal.ProposalRouter;
 import io.quorate.runtime.read.ChangeFeed;
+import io.quorate.runtime.read.CursorCheck;
 import io.quorate.runtime.read.LeaseReads;
 import io.quorate.runtime.read.PendingRead;
 import io.quorate.runtime.read.QueuedReads;
@@ -181,7 +182,8 @@ final class NodeParts<C, R> {
     gate = new RequestGate(server.self(), core, urgent, requests);
     refused = new RefusedRequests(handle, workers, callbacks);
     proposals = ProposalRouter.of(node, callbacks, refused, memory.unwritten, urgent, random);
-    reads = new ReadRouter(node, refused, start.lastApplied(), isWitness);
+    CursorCheck cursors = new CursorCheck(node, callbacks, apply::termAt);
+    reads = new ReadRouter(node, refused, cursors, start.lastApplied(), isWitness);
     List<AnswerWait> answers = new ArrayList<>(proposals.forwarding().answers());
     answers.add(reads.answers());
     service = new ServiceMonitor(
@@ -203,7 +205,7 @@ final class NodeParts<C, R> {
         rules);
     leaseReads = new LeaseReads(node.applier(), loop);
     queuedReads = new QueuedReads(node, requests, apply::whenAnswered);
-    changes = new ChangeFeed(handle, server.log.loader(), apply::skipped, apply::refused);
+    changes = new ChangeFeed(handle, server.log.loader(), cursors, apply::skipped, apply::refused);
     admin = new AdminRouter(node, transport, callbacks, rules, random.nextLong(1, Long.MAX_VALUE));
     announcer = new MemberInfoAnnouncer(
         node,

@@ -24,6 +24,7 @@ import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
 import io.quorate.model.SnapshotMetadata;
+import io.quorate.model.internal.Cursor;
 import io.quorate.runtime.admin.PendingReconfiguration;
 import io.quorate.runtime.admin.PendingTransfer;
 import io.quorate.runtime.admission.Admission;
@@ -139,7 +140,13 @@ final class RaftNodeImpl<C, R> implements RaftNode<C, R>, WatchCapacity, Inspect
   public <T> CompletableFuture<Indexed<T>> readIndexed(
       Supplier<T> query, ReadConsistency consistency) {
     requireNonNull(query, "query");
-    return read(() -> new Indexed<>(query.get(), parts.apply.stateIndex()), consistency);
+    return read(() -> indexed(query.get()), consistency);
+  }
+
+  private <T> Indexed<T> indexed(T value) {
+    long index = parts.apply.stateIndex();
+    return new Indexed<>(
+        value, index, runtime.coreHandle().history().cursorAt(index).toString());
   }
 
   @Override
@@ -155,7 +162,18 @@ final class RaftNodeImpl<C, R> implements RaftNode<C, R>, WatchCapacity, Inspect
 
   @Override
   public CompletableFuture<Changes<C>> changes(long from, Duration timeout) {
-    return admission.changes(from, timeout, parts.callbacks);
+    return admission.changes(Cursor.bare(from - 1), timeout, parts.callbacks);
+  }
+
+  @Override
+  public CompletableFuture<Changes<C>> changes(String cursor) {
+    return changes(cursor, config.requestTimeout());
+  }
+
+  @Override
+  public CompletableFuture<Changes<C>> changes(String cursor, Duration timeout) {
+    return admission.changes(
+        Cursor.parse(requireNonNull(cursor, "cursor")), timeout, parts.callbacks);
   }
 
   @Override

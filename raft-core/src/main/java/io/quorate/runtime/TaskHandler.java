@@ -212,7 +212,7 @@ final class TaskHandler<C, R> {
         reads.add(read);
       }
     } else if (task instanceof PendingFeedRead<?> reader) {
-      parts.changes.add(reader);
+      parts.changes.begin(reader, parts.core);
     } else if (task instanceof PendingReconfiguration change) {
       parts.admin.add(change, now);
     } else if (task instanceof PendingTransfer transfer) {

@@ -58,7 +58,7 @@ public final class SessionTable {
   /** The most recently used session, or null if it is not known. */
   private @Nullable Session latest;
 
-  private TermStarts terms = new TermStarts();
+  private TermStarts terms = TermStarts.NONE;
   private SkippedCommands skipped = SkippedCommands.NONE;
   private RefusedCommands refused = RefusedCommands.NONE;
   private LogRules rules = LogRules.PREVIEW_9;
@@ -345,7 +345,7 @@ public final class SessionTable {
           "expected an entry of kind " + kind + " after index " + lastIndex + ", but got " + entry);
     }
     lastIndex = entry.index();
-    terms.pass(entry.index(), entry.term());
+    terms = terms.pass(entry.index(), entry.term());
     rules = rules.after(entry);
     if (keys != null) {
       keys.expire(entry.time());

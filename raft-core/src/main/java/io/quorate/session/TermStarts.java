@@ -3,25 +3,38 @@ package io.quorate.session;
 
 import java.nio.ByteBuffer;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** The first entry of each of the last terms. By these, a server recognises entries of its own. */
+/**
+ * The first entry of each of the last terms. By these, a server recognises entries of its own, and
+ * those of cursors. An object never changes, so any thread may read it.
+ */
 final class TermStarts {
   /** Number of terms. A request does not live through so many elections. */
   private static final int MAX = 64;
 
-  private final TreeMap<Long, Long> termByStart = new TreeMap<>();
-  private long latest;
+  static final TermStarts NONE = new TermStarts(new TreeMap<>(), 0);
 
-  /** Moves on to the next entry. */
-  void pass(long index, long term) {
-    if (term != latest) {
-      latest = term;
-      termByStart.put(index, term);
-      if (termByStart.size() > MAX) {
-        termByStart.pollFirstEntry();
-      }
+  private final NavigableMap<Long, Long> termByStart;
+  private final long latest;
+
+  private TermStarts(NavigableMap<Long, Long> termByStart, long latest) {
+    this.termByStart = termByStart;
+    this.latest = latest;
+  }
+
+  /** Returns the terms after the next entry. */
+  TermStarts pass(long index, long term) {
+    if (term == latest) {
+      return this;
     }
+    TreeMap<Long, Long> next = new TreeMap<>(termByStart);
+    next.put(index, term);
+    if (next.size() > MAX) {
+      next.pollFirstEntry();
+    }
+    return new TermStarts(next, term);
   }
 
   /** Returns the term of an entry that was passed, or 0 if that was too many terms ago. */
@@ -42,7 +55,7 @@ final class TermStarts {
 
   /** Reads what {@link #writeTo} wrote. Refuses any other bytes. */
   static TermStarts readFrom(ByteBuffer source) {
-    TermStarts starts = new TermStarts();
+    TermStarts starts = NONE;
     int count = source.getInt();
     if (count < 0 || count > MAX) {
       throw new IllegalArgumentException("invalid number of terms: " + count);
@@ -55,7 +68,7 @@ final class TermStarts {
         throw new IllegalArgumentException("term " + term + " begins at index " + index
             + ", after term " + starts.latest + " at index " + previous);
       }
-      starts.pass(index, term);
+      starts = starts.pass(index, term);
       previous = index;
     }
     return starts;

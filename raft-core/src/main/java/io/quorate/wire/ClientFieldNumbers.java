@@ -33,6 +33,12 @@ public final class ClientFieldNumbers {
   // AdministrationField, in responses
   public static final int CLOSED_ADMINISTRATION = 45;
 
+  // CursorField, in requests and responses
+  public static final int CURSOR = 46;
+
+  // CursorField, in requests
+  public static final int CURSOR_WANTED = 47;
+
   // IdempotencyKeyField, required in requests
   public static final int IDEMPOTENCY_KEY = Fields.FIRST_REQUIRED;
 

@@ -62,7 +62,9 @@ class RaftNodeImplTest {
     TrackedRequest<Applied<String>> proposal = node.propose("x");
     node.workers.runAll();
 
-    assertThat(proposal.result()).isEqualTo(new Applied<>("x done", 3, 1));
+    assertThat(proposal.result())
+        .extracting(Applied::result, Applied::index, Applied::term)
+        .containsExactly("x done", 3L, 1L);
     assertThat(node.read().name()).isEqualTo("a read");
     assertThat(node.applied).containsExactly("x");
   }

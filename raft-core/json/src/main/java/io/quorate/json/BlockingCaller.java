@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.json;
 
+import io.quorate.Indexed;
 import io.quorate.Leadership;
 import io.quorate.OutcomeUnknownException;
 import io.quorate.RaftException;
@@ -83,6 +84,12 @@ public final class BlockingCaller<S> {
   public <R extends @Nullable Object> R call(TypedCommand<S, R> command) {
     requireMayWait();
     return await(caller.call(command), Kind.COMMAND);
+  }
+
+  /** Applies a command, and returns its result with its cursor; see {@link Caller#callIndexed}. */
+  public <R extends @Nullable Object> Indexed<R> callIndexed(TypedCommand<S, R> command) {
+    requireMayWait();
+    return await(caller.callIndexed(command), Kind.COMMAND);
   }
 
   /**

@@ -5,14 +5,15 @@ import static java.util.Objects.requireNonNull;
 
 import io.quorate.Applied;
 import io.quorate.Codec;
+import io.quorate.Indexed;
 import io.quorate.Leadership;
 import io.quorate.RaftNode;
 import io.quorate.ReadConsistency;
-import io.quorate.json.events.Cursor;
 import io.quorate.json.events.Page;
 import io.quorate.json.format.StoredJson;
 import io.quorate.json.format.typed.FormatLog;
 import io.quorate.model.Bytes;
+import io.quorate.model.internal.Cursor;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -81,6 +82,18 @@ public final class Caller<S> {
   }
 
   /**
+   * Applies a command as {@link #call} does, and also returns its cursor, with which another
+   * process can read this write; see {@link ReadConsistency#after(String)}.
+   */
+  public <R extends @Nullable Object> CompletableFuture<Indexed<R>> callIndexed(
+      TypedCommand<S, R> command) {
+    return decoded(
+        send(null, command),
+        applied -> new Indexed<>(
+            service.decodeResult(command, applied.result()), applied.index(), applied.cursor()));
+  }
+
+  /**
    * Applies a command at most once for an idempotency key, so that you can retry after any failure;
    * see {@link RaftNode#proposeOnce(String, Object)} and {@link TypedService#withIdempotencyKeys}.
    */
@@ -136,8 +149,8 @@ public final class Caller<S> {
    * <p>The listeners run one at a time on a thread that no command needs, so they may block.
    *
    * @param type what {@link TypedService#withEvents} has declared
-   * @return fails if a listener or the query throws, or when the node or the client is closed.
-   *     Cancel it to stop following.
+   * @return fails if a listener or the query throws, when the node or the client is closed, or when
+   *     another cluster has replaced the client's. Cancel it to stop following.
    */
   public <R extends @Nullable Object, E> CompletableFuture<Void> follow(
       TypedQuery<S, R> query,

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.CommandFailedException;
 import io.quorate.NodeStoppedException;
+import io.quorate.ReadConsistency;
 import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.hook.Rules;
@@ -253,6 +254,34 @@ class EventsTest {
         TypedTests.caller(cluster).call(new Register("new" + i)).join();
       }
       assertMissed(TypedTests.caller(cluster), cursor);
+    }
+  }
+
+  @Test
+  void theCursorsOfAListAndOfAWriteOutliveAForcedConfigurationThatKeepsThem() {
+    try (var cluster = TypedTests.start(3, 1, SERVICE)) {
+      NodeId survivor = followers(cluster).get(0);
+      String written = TypedTests.caller(cluster)
+          .blocking()
+          .callIndexed(new Register("kept"))
+          .cursor();
+      String listed = TypedTests.caller(cluster).list(new Names()).join().cursor();
+      // Readers have stored cursors of this form.
+      assertThat(listed).matches("[0-9a-f]{16}:\\d+:[0-9a-f]{32}/0/1");
+      cluster.settle();
+      cluster.servers().forEach(cluster::crash);
+      cluster.forceConfiguration(survivor, List.of(survivor));
+      cluster.restart(survivor);
+      Caller<Registry> caller = TypedTests.caller(cluster);
+      caller.call(new Register("new")).join();
+
+      for (String cursor : List.of(written, listed)) {
+        assertThat(caller.events(Event.class, cursor, ofSeconds(1)).join().all())
+            .containsExactly(new Up("new"));
+        assertThat(caller.query(new Names(), ReadConsistency.after(cursor)).join())
+            .contains("kept");
+        assertThat(cluster.node(survivor).changes(cursor).join().entries()).hasSize(1);
+      }
     }
   }
 

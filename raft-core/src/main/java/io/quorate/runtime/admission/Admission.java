@@ -18,6 +18,7 @@ import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;
 import io.quorate.model.NodeId;
 import io.quorate.model.SnapshotMetadata;
+import io.quorate.model.internal.Cursor;
 import io.quorate.runtime.admin.PendingDecision;
 import io.quorate.runtime.admin.PendingForce;
 import io.quorate.runtime.apply.Application;
@@ -298,19 +299,20 @@ public final class Admission<C, R> {
 
   /** Reads the applied commands for the application. The worker for its calls decodes them. */
   public CompletableFuture<Changes<C>> changes(
-      long from, Duration timeout, CallbackExecutor callbacks) {
+      Cursor after, Duration timeout, CallbackExecutor callbacks) {
     long now = workers.nanoTime();
     long deadline = deadline(now, timeout);
     return readFeed(
-        from,
-        () -> PendingFeedRead.ofUser(from, application.codec(), callbacks, budget, now, deadline));
+        after.index() + 1,
+        () -> PendingFeedRead.ofUser(after, application.codec(), callbacks, budget, now, deadline));
   }
 
   /** Reads the applied commands for a remote client, without decoding them. */
-  public CompletableFuture<Changes<Bytes>> encodedChanges(long from, Duration timeout) {
+  public CompletableFuture<Changes<Bytes>> encodedChanges(Cursor after, Duration timeout) {
     long now = workers.nanoTime();
     long deadline = deadline(now, timeout);
-    return readFeed(from, () -> PendingFeedRead.ofClient(from, budget, now, deadline));
+    return readFeed(
+        after.index() + 1, () -> PendingFeedRead.ofClient(after, budget, now, deadline));
   }
 
   private <T> CompletableFuture<Changes<T>> readFeed(

@@ -4,10 +4,11 @@ package io.quorate.runtime.apply;
 import io.quorate.DurableStateMachine;
 import io.quorate.Indexed;
 import io.quorate.StateMachine;
-import io.quorate.StatePosition;
 import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.InitialState;
 import io.quorate.model.Bytes;
+import io.quorate.model.EntryId;
+import io.quorate.model.internal.Cursor;
 import io.quorate.runtime.context.KeySettings;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.context.ProposalLinger;
@@ -85,7 +86,7 @@ public final class ApplyParts<C, R> implements AutomaticEntries.Needs {
         durable == null ? null : new LightSnapshots(node, durable, pings, refCount);
     commands =
         new CommandApplier<>(application, node.loop(), restored, transaction, node.self(), gate);
-    StateMachineHooks.useHistory(stateMachine, this::historyAt);
+    StateMachineHooks.useHistory(stateMachine, new AppliedHistory());
     digests = new DigestScheduler(stateMachine, node, commands::last, digestParts);
     StateCapture capture =
         new StateCapture(node, stateMachine, commands, snapshots, callbacks, restored, light);
@@ -103,11 +104,27 @@ public final class ApplyParts<C, R> implements AutomaticEntries.Needs {
         linger);
   }
 
-  /** See {@link LogHistory#nameAt}. A command that awaits its outcome is not yet in the state. */
-  private @Nullable String historyAt(long index) {
-    StatePosition position = commands.position(node.group());
-    String name = index > position.index() ? null : node.core().nameIfComparable(index);
-    return name == null || position.cluster().isEmpty() ? null : position.cluster() + "/" + name;
+  private final class AppliedHistory implements LogHistory {
+    @Override
+    public Cursor cursorAt(long index) {
+      Cursor cursor = node.core().history().cursorAt(index);
+      // A command that awaits its outcome is not yet in the state.
+      boolean isComparable = index <= commands.last().index()
+          && node.core().forkIfComparable(new EntryId(index, cursor.term())).isPresent();
+      return isComparable ? cursor : Cursor.bare(index);
+    }
+
+    @Override
+    public boolean contains(Cursor cursor) {
+      return !cursor.history().isEmpty()
+          && !cursorAt(cursor.index()).history().isEmpty()
+          && node.core().history().contains(cursor, ApplyParts.this::termAt);
+    }
+  }
+
+  /** Returns the term of an applied entry, or 0 if that was too many terms ago. */
+  public long termAt(long index) {
+    return commands.sessions().termAt(index);
   }
 
   /** Returns the way to the loop for the commands of the application. */

@@ -69,7 +69,8 @@ final class CommandApplier<C, R> {
   /** Last index of the log when the node started. */
   private final long foundIndex;
 
-  private SessionTable sessions;
+  /** The loop of the group reads only the terms. */
+  private volatile SessionTable sessions;
 
   /** Commands that were not applied. The loop of the group reads them after the index. */
   private volatile SkippedCommands skipped;

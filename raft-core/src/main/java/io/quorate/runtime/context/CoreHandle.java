@@ -36,6 +36,7 @@ public final class CoreHandle {
   private final Workers.Worker<LoopTask> loop;
   private final DeferredInputs diskReports;
   private final DeferredInputs applyReports;
+  private final History history;
   private volatile int version;
 
   public CoreHandle(GroupId id, RaftCore core, Workers.Worker<LoopTask> loop) {
@@ -43,12 +44,17 @@ public final class CoreHandle {
     this.core = core;
     this.loop = loop;
     this.version = core.versionAt(core.lastIndex());
+    this.history = new History(id, core);
     this.diskReports = new DeferredInputs(loop);
     this.applyReports = new DeferredInputs(loop);
   }
 
   public GroupId id() {
     return id;
+  }
+
+  public History history() {
+    return history;
   }
 
   /** Returns the latest version of the commands that this server knows, without a lock. */
@@ -214,16 +220,6 @@ public final class CoreHandle {
       return core.termAt(entry.index()) == entry.term() && core.isComparable(entry.index())
           ? OptionalLong.of(core.status().log().fork().number())
           : OptionalLong.empty();
-    }
-  }
-
-  /** Names the fork and the term of an entry, or returns null as {@link #forkIfComparable} does. */
-  public @Nullable String nameIfComparable(long index) {
-    synchronized (core) {
-      long term = core.termAt(index);
-      OptionalLong fork =
-          term < 0 ? OptionalLong.empty() : forkIfComparable(new EntryId(index, term));
-      return fork.isPresent() ? Long.toHexString(fork.getAsLong()) + "/" + term : null;
     }
   }
 

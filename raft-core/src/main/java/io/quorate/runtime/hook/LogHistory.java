@@ -1,15 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.hook;
 
-import org.jspecify.annotations.Nullable;
+import io.quorate.model.internal.Cursor;
 
-/** The log of a server, as far as its state machine has applied it. */
+/**
+ * The log of a server, as far as its state machine has applied it. Only the thread that applies
+ * commands may use it.
+ */
 public interface LogHistory {
   /**
-   * Returns a name that two servers give an index only if their states after it must be equal, as
-   * for a stored digest. Returns null if this server cannot vouch for that state. Only the thread
-   * that applies commands may call this.
+   * Returns the cursor of an entry. It is bare unless all states after that entry must be equal, as
+   * for a stored digest, because a server can show a command that later counts as failed.
    */
-  @Nullable
-  String nameAt(long index);
+  Cursor cursorAt(long index);
+
+  /** Returns whether this server can vouch that its state at a cursor was the holder's. */
+  boolean contains(Cursor cursor);
 }

@@ -101,6 +101,8 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
    */
   private long term;
 
+  private String history = "";
+
   /** Index of the entry in {@code APPENDED} and {@code COMMITTED}. */
   private long index;
 
@@ -385,8 +387,13 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
     }
   }
 
+  /** Notes the history for the cursor of the result, before the applier gets this proposal. */
+  public void committedIn(String name) {
+    history = name;
+  }
+
   public void applied(R result) {
-    succeed(new Applied<>(result, index, term));
+    succeed(new Applied<>(result, index, term, history));
   }
 
   @Override

@@ -4,6 +4,7 @@ package io.quorate.runtime.read;
 import io.quorate.CompactedException;
 import io.quorate.core.RaftCore;
 import io.quorate.core.api.CoreStatus;
+import io.quorate.model.internal.Cursor;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.request.CleanupSchedule;
 import io.quorate.runtime.request.PendingRequest;
@@ -32,13 +33,14 @@ import java.util.function.Supplier;
 public final class ChangeFeed {
   private final CoreHandle coreHandle;
   private final Workers.Worker<EntryLoader.Task> loader;
+  private final CursorCheck cursors;
   private final Supplier<SkippedCommands> skipped;
   private final Supplier<RefusedCommands> refused;
 
   /** Requests to answer next by their index, in the order of their arrival. */
   private final Map<Long, List<PendingFeedRead<?>>> ready = new LinkedHashMap<>();
 
-  /** Requests for entries that the state machine has not reached, by their index. */
+  /** Requests for entries that the state machine has not reached, by the entry they await. */
   private final TreeMap<Long, List<PendingFeedRead<?>>> waiting = new TreeMap<>();
 
   /** Lets one answer at a time exceed the budget, so that every command can be read. */
@@ -60,15 +62,23 @@ public final class ChangeFeed {
   public ChangeFeed(
       CoreHandle coreHandle,
       Workers.Worker<EntryLoader.Task> loader,
+      CursorCheck cursors,
       Supplier<SkippedCommands> skipped,
       Supplier<RefusedCommands> refused) {
+    this.cursors = cursors;
     this.refused = refused;
     this.coreHandle = coreHandle;
     this.loader = loader;
     this.skipped = skipped;
   }
 
-  public void add(PendingFeedRead<?> request) {
+  /** Takes a new request. */
+  public void begin(PendingFeedRead<?> request, RaftCore core) {
+    cursors.refuseIfBeyondLog(request, request.next(), core);
+    add(request);
+  }
+
+  private void add(PendingFeedRead<?> request) {
     if (cleanup.isDue(size, request)) {
       removeEnded(ready);
       removeEnded(waiting);
@@ -77,6 +87,10 @@ public final class ChangeFeed {
       cleanup.done(size);
     }
     size++;
+    makeReady(request);
+  }
+
+  private void makeReady(PendingFeedRead<?> request) {
     ready.computeIfAbsent(request.next(), index -> new ArrayList<>()).add(request);
   }
 
@@ -105,8 +119,7 @@ public final class ChangeFeed {
     }
     long applied = Math.max(appliedHere, core.lastApplied());
     while (!waiting.isEmpty() && waiting.firstKey() <= applied) {
-      Map.Entry<Long, List<PendingFeedRead<?>>> next = waiting.pollFirstEntry();
-      ready.computeIfAbsent(next.getKey(), index -> new ArrayList<>()).addAll(next.getValue());
+      waiting.pollFirstEntry().getValue().forEach(this::makeReady);
     }
     if (!ready.isEmpty()) {
       readNext(core, core.status(), applied);
@@ -130,11 +143,19 @@ public final class ChangeFeed {
       arrivals.remove();
       size -= requests.size();
       requests.removeIf(PendingRequest::isEnded);
+      boolean canCheck = from - 1 <= applied;
+      if (canCheck) {
+        requests.removeIf(request -> cursors.refuses(request, request.cursor()));
+        Cursor checked = coreHandle.history().cursorAt(from - 1);
+        requests.forEach(request -> request.moveTo(checked)); // Even an empty answer names it.
+      }
       if (from < first) {
         requests.forEach(request -> request.refuse(new CompactedException(first)));
       } else if (from > last) {
         size += requests.size();
-        waiting.computeIfAbsent(from, index -> new ArrayList<>()).addAll(requests);
+        waiting
+            .computeIfAbsent(canCheck ? from : from - 1, index -> new ArrayList<>())
+            .addAll(requests);
       } else if (!requests.isEmpty()) {
         isReading = loader.post(new ChangeFeedReader(
             coreHandle, from, last, core.versionAt(from), isLeftOut, requests, overdraft));

@@ -7,6 +7,7 @@ import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;
+import io.quorate.model.internal.Cursor;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.storage.EntryLoader;
@@ -77,7 +78,8 @@ public record ChangeFeedReader(
   }
 
   private void answer(List<LogEntry> entries) {
-    long next = entries.getLast().index() + 1;
+    LogEntry end = entries.getLast();
+    Cursor next = new Cursor(0, end.index(), coreHandle.history().name(), end.term());
     List<Entry<Bytes>> commands = appliedCommands(entries);
     if (commands.isEmpty()) {
       requests.forEach(request -> request.moveTo(next));

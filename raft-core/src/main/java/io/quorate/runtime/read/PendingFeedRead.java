@@ -8,6 +8,7 @@ import io.quorate.OverloadedException;
 import io.quorate.RaftException;
 import io.quorate.ReadTimeoutException;
 import io.quorate.model.Bytes;
+import io.quorate.model.internal.Cursor;
 import io.quorate.runtime.backpressure.ByteBudget;
 import io.quorate.runtime.request.CallbackExecutor;
 import io.quorate.runtime.request.PendingRequest;
@@ -18,8 +19,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request for the applied commands from an index on. If there is none at the deadline, the
- * request succeeds with an empty list.
+ * A request for the applied commands after a cursor. If there is none at the deadline, the request
+ * succeeds with an empty list.
  */
 public final class PendingFeedRead<C> extends PendingRequest<Changes<C>> {
   /** Number of bytes that a request reserves. */
@@ -33,18 +34,18 @@ public final class PendingFeedRead<C> extends PendingRequest<Changes<C>> {
 
   private final ByteBudget budget;
 
-  /** Index of the first entry that can contain the next command. */
-  private volatile long next;
+  /** The last entry that cannot contain the next command. */
+  private volatile Cursor cursor;
 
   private PendingFeedRead(
-      long from,
+      Cursor after,
       Function<List<Entry<Bytes>>, List<Entry<C>>> decoder,
       @Nullable CallbackExecutor callbacks,
       ByteBudget budget,
       long madeAt,
       long deadline) {
     super(madeAt, deadline);
-    this.next = from;
+    this.cursor = after;
     this.decoder = decoder;
     this.callbacks = callbacks;
     this.budget = budget;
@@ -52,39 +53,43 @@ public final class PendingFeedRead<C> extends PendingRequest<Changes<C>> {
 
   /** Creates a request of this application. The budget has reserved {@link #WEIGHT} for it. */
   public static <C> PendingFeedRead<C> ofUser(
-      long from,
+      Cursor after,
       Codec<C> codec,
       CallbackExecutor callbacks,
       ByteBudget budget,
       long madeAt,
       long deadline) {
     return new PendingFeedRead<>(
-        from, commands -> decode(commands, codec), callbacks, budget, madeAt, deadline);
+        after, commands -> decode(commands, codec), callbacks, budget, madeAt, deadline);
   }
 
   /** Creates a request of a remote client, which decodes the commands itself. */
   public static PendingFeedRead<Bytes> ofClient(
-      long from, ByteBudget budget, long madeAt, long deadline) {
-    return new PendingFeedRead<>(from, commands -> commands, null, budget, madeAt, deadline);
+      Cursor after, ByteBudget budget, long madeAt, long deadline) {
+    return new PendingFeedRead<>(after, commands -> commands, null, budget, madeAt, deadline);
+  }
+
+  Cursor cursor() {
+    return cursor;
   }
 
   long next() {
-    return next;
+    return cursor.index() + 1;
   }
 
-  /** Notes that there are no commands before this index. */
-  void moveTo(long index) {
-    next = index;
+  /** Notes that there are no commands up to this entry. */
+  void moveTo(Cursor last) {
+    cursor = last;
   }
 
   /**
    * Completes the request with these commands.
    *
    * @param bytes size of the commands. It counts until the application has decoded them.
-   * @param after index after the last entry that was read
+   * @param after last entry that was read
    * @param overdraft permit to exceed the budget, because a single answer may be larger than it
    */
-  void answer(List<Entry<Bytes>> commands, long bytes, long after, Semaphore overdraft) {
+  void answer(List<Entry<Bytes>> commands, long bytes, Cursor after, Semaphore overdraft) {
     if (isEnded()) {
       return;
     }
@@ -96,7 +101,7 @@ public final class PendingFeedRead<C> extends PendingRequest<Changes<C>> {
     run(() -> {
       Changes<C> changes;
       try {
-        changes = new Changes<>(decoder.apply(commands), after);
+        changes = new Changes<>(decoder.apply(commands), after.index() + 1, after.toString());
       } catch (Throwable e) {
         fail(e);
         return;
@@ -137,7 +142,7 @@ public final class PendingFeedRead<C> extends PendingRequest<Changes<C>> {
   @Override
   public void fail(Throwable failure) {
     if (failure instanceof ReadTimeoutException) {
-      succeed(new Changes<>(List.of(), next));
+      succeed(new Changes<>(List.of(), next(), cursor.toString()));
     } else {
       super.fail(failure);
     }

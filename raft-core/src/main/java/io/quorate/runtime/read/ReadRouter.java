@@ -18,6 +18,7 @@ import java.util.List;
 public final class ReadRouter {
   private final NodeContext node;
   private final RefusedRequests refused;
+  private final CursorCheck cursors;
   private final WaitingReads waitingReads;
   private final boolean isWitness;
 
@@ -29,10 +30,16 @@ public final class ReadRouter {
    *
    * @param applied index of the last entry that the state contains at the start
    */
-  public ReadRouter(NodeContext node, RefusedRequests refused, long applied, boolean isWitness) {
+  public ReadRouter(
+      NodeContext node,
+      RefusedRequests refused,
+      CursorCheck cursors,
+      long applied,
+      boolean isWitness) {
     this.node = node;
     this.refused = refused;
-    this.waitingReads = new WaitingReads(applied, node.applier());
+    this.cursors = cursors;
+    this.waitingReads = new WaitingReads(applied, node.applier(), cursors);
     this.isWitness = isWitness;
   }
 
@@ -51,6 +58,9 @@ public final class ReadRouter {
       Refusal obstacle =
           FollowerRejections.toRead(atLeast.index(), core, node.workers().nanoTime());
       if (obstacle == null) {
+        // The entry of a cursor has been committed, so the log cannot end just before it.
+        cursors.refuseIfBeyondLog(
+            read, atLeast.index() + (atLeast.cursor().isEmpty() ? 0 : 1), core);
         waitingReads.add(atLeast.index(), List.of(read));
       } else {
         refused.onRefused(read, obstacle);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.read;
 
+import io.quorate.ReadConsistency;
+import io.quorate.model.internal.Cursor;
 import io.quorate.runtime.context.ApplierTask;
 import io.quorate.runtime.request.CleanupSchedule;
 import io.quorate.runtime.worker.Workers;
@@ -22,11 +24,13 @@ final class WaitingReads {
 
   private final PriorityQueue<Waiting> waiting = new PriorityQueue<>();
   private final Workers.Worker<ApplierTask> applier;
+  private final CursorCheck cursors;
   private long handedOut;
   private long arrivals;
   private final CleanupSchedule cleanup = new CleanupSchedule();
 
-  WaitingReads(long handedOut, Workers.Worker<ApplierTask> applier) {
+  WaitingReads(long handedOut, Workers.Worker<ApplierTask> applier, CursorCheck cursors) {
+    this.cursors = cursors;
     this.handedOut = handedOut;
     this.applier = applier;
   }
@@ -71,7 +75,10 @@ final class WaitingReads {
   private void post(List<PendingRead<?>> reads) {
     List<PendingRead<?>> open = new ArrayList<>(reads.size());
     for (PendingRead<?> read : reads) {
-      if (read.enterQueue()) {
+      boolean isRefused = read.consistency() instanceof ReadConsistency.AtLeast atLeast
+          && !atLeast.cursor().isEmpty()
+          && cursors.refuses(read, Cursor.parse(atLeast.cursor()));
+      if (!isRefused && read.enterQueue()) {
         open.add(read);
       }
     }

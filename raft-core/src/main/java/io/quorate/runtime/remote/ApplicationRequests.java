@@ -19,13 +19,16 @@ import io.quorate.client.ClientRequest.Propose;
 import io.quorate.client.ClientRequest.ReadChanges;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
+import io.quorate.client.CursorField;
 import io.quorate.client.IdempotencyKeyField;
 import io.quorate.client.PredecessorField;
 import io.quorate.client.ReasonField;
 import io.quorate.client.WatchTimeoutField;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryKind;
+import io.quorate.model.internal.Cursor;
 import io.quorate.runtime.apply.ClientAccess;
+import io.quorate.runtime.context.History;
 import io.quorate.runtime.proposal.PendingProposal;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.session.KeyedCommand;
@@ -90,12 +93,14 @@ final class ApplicationRequests<C, R> {
       ClientQueries queries = new ClientQueries(served, rights, workers);
       Duration wait = WatchTimeoutField.of(request);
       respond(
-          wait == null ? queries.ask(ask, timeout) : queries.watch(ask, timeout, wait), responder);
+          wait == null ? queries.ask(request, ask, timeout) : queries.watch(ask, timeout, wait),
+          responder);
     } else if (action instanceof OpenSession open) {
       Bytes payload = new SessionOpening(open.mark(), rights.sessions()).toBytes();
       propose(EntryKind.OPEN_SESSION, payload, 0, timeout, responder);
     } else if (action instanceof ReadChanges changes) {
-      respond(readChanges(rights, changes.from(), timeout), responder);
+      Cursor after = CursorField.in(request.fields(), changes.from() - 1);
+      respond(readChanges(rights, after, timeout), responder);
     } else {
       throw new IllegalStateException("unhandled request of an application: " + action);
     }
@@ -187,22 +192,27 @@ final class ApplicationRequests<C, R> {
     }
   }
 
-  private static ClientResponse done(Applied<Bytes> applied) {
+  private ClientResponse done(Applied<Bytes> applied) {
     Bytes result = applied.result();
-    return result == null
+    ClientResponse done = result == null
         ? new ClientResponse(Outcome.DONE_WITH_NULL, applied.index(), applied.term(), Bytes.EMPTY)
         : new ClientResponse(Outcome.DONE, applied.index(), applied.term(), result);
+    History history = served.core().history();
+    return history.isForked()
+        ? CursorField.addTo(
+            done, new Cursor(0, applied.index(), history.name(), applied.term()).toString())
+        : done;
   }
 
   private CompletableFuture<ClientResponse> readChanges(
-      ClientAccess<R> rights, long from, Duration timeout) {
+      ClientAccess<R> rights, Cursor after, Duration timeout) {
     if (!rights.changes()) {
       return refuse(
           "the servers do not let clients read the changes: call RaftNode.Builder.changes");
     }
     // The answer must reach the client before its own timeout.
     CompletableFuture<Changes<Bytes>> found =
-        served.admission().encodedChanges(from, timeout.multipliedBy(3).dividedBy(4));
+        served.admission().encodedChanges(after, timeout.multipliedBy(3).dividedBy(4));
     // The log reader completes the future. All groups need it, and many clients may wait.
     return found.thenComposeAsync(this::answerWith, this::runOnWorker);
   }
@@ -212,8 +222,9 @@ final class ApplicationRequests<C, R> {
       return useAnotherServer(
           served.api().id() + " knows no leader, so there may be later changes");
     }
-    return CompletableFuture.completedFuture(new ClientResponse(
-        Outcome.DONE, changes.next(), 0, ChangesFormat.write(changes.entries())));
+    Bytes entries = ChangesFormat.write(changes.entries());
+    return CompletableFuture.completedFuture(CursorField.addTo(
+        new ClientResponse(Outcome.DONE, changes.next(), 0, entries), changes.cursor()));
   }
 
   /** Runs a task on the worker, or on this thread if the worker has been closed. */

@@ -3,12 +3,15 @@ package io.quorate.runtime.remote;
 
 import io.quorate.ReadConsistency;
 import io.quorate.ReadTimeoutException;
+import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientRequest.Ask;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
+import io.quorate.client.CursorField;
 import io.quorate.client.Preview10Texts;
 import io.quorate.concurrent.RequestFuture;
 import io.quorate.model.Bytes;
+import io.quorate.model.internal.Cursor;
 import io.quorate.runtime.apply.ClientAccess;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.text.FailureReason;
@@ -26,22 +29,37 @@ record ClientQueries(ServedNode<?, ?> node, ClientAccess<?> rights, Workers work
   private static final ClientResponse NOT_YET =
       new ClientResponse(Outcome.DONE_WITH_NULL, 0, 0, Bytes.EMPTY);
 
-  CompletableFuture<ClientResponse> ask(Ask ask, Duration timeout) {
+  CompletableFuture<ClientResponse> ask(ClientRequest request, Ask ask, Duration timeout) {
     UnaryOperator<Bytes> query = rights.queries().get(ask.query());
     if (query == null) {
       return refuse("query", rights.queries(), ask);
     }
+    boolean wantsCursor = CursorField.isWantedBy(request);
     Executor executor = rights.executors().get(ask.query());
     return node.admission()
         .read(
             () -> {
               // On an executor, the query may see entries that are applied while it runs.
               Bytes answer = query.apply(ask.question());
-              return new ClientResponse(Outcome.DONE, node.stateIndex().getAsLong(), 0, answer);
+              long index = node.stateIndex().getAsLong();
+              ClientResponse done = new ClientResponse(Outcome.DONE, index, 0, answer);
+              return wantsCursor
+                  ? CursorField.addTo(
+                      done, node.core().history().cursorAt(index).toString())
+                  : done;
             },
-            ask.consistency(),
+            consistencyOf(request, ask),
             timeout,
             executor);
+  }
+
+  private static ReadConsistency consistencyOf(ClientRequest request, Ask ask) {
+    if (ask.consistency() instanceof ReadConsistency.AtLeast atLeast) {
+      Cursor cursor = CursorField.in(request.fields(), 0);
+      return new ReadConsistency.AtLeast(
+          atLeast.index(), cursor.index() == 0 ? "" : cursor.toString());
+    }
+    return ask.consistency();
   }
 
   /** Looks once within the timeout, and then waits for the rest of the given time. */

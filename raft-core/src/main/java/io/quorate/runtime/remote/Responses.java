@@ -3,6 +3,7 @@ package io.quorate.runtime.remote;
 
 import io.quorate.CommandFailedException;
 import io.quorate.CompactedException;
+import io.quorate.HistoryReplacedException;
 import io.quorate.MembershipChangeException;
 import io.quorate.OutcomeUnknownException;
 import io.quorate.OverloadedException;
@@ -57,7 +58,9 @@ final class Responses {
     Throwable failure = thrown instanceof CompletionException && cause != null ? cause : thrown;
     // The state machine of this server may have thrown any exception.
     if (failure instanceof CompactedException compacted) {
-      return new ClientResponse(Outcome.COMPACTED, compacted.firstIndex(), 0, Bytes.EMPTY);
+      String text = failure instanceof HistoryReplacedException ? failure.getMessage() : "";
+      return new ClientResponse(
+          Outcome.COMPACTED, compacted.firstIndex(), 0, Bytes.utf8(String.valueOf(text)));
     }
     if (failure instanceof OutOfOrderException early) {
       return PredecessorField.missing(early.mayBeApplied() ? Outcome.UNKNOWN : Outcome.OVERLOADED);

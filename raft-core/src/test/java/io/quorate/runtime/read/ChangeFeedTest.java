@@ -20,6 +20,7 @@ import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;
 import io.quorate.model.GroupId;
 import io.quorate.model.LogEntry;
+import io.quorate.model.internal.Cursor;
 import io.quorate.runtime.SteppedNode;
 import io.quorate.runtime.SteppedNode.TrackedRequest;
 import io.quorate.runtime.apply.ClientAccess;
@@ -87,7 +88,8 @@ class ChangeFeedTest {
     assertThat(commands(some)).containsExactly("y", "z");
     assertThat(none.future()).isNotDone();
     node.workers.pass(2 * SECOND.toNanos());
-    assertThat(none.result()).isEqualTo(new Changes<>(List.of(), 7));
+    assertThat(none.result().entries()).isEmpty();
+    assertThat(none.result().next()).isEqualTo(7);
   }
 
   @Test
@@ -105,9 +107,9 @@ class ChangeFeedTest {
     node.workers.runAll();
     ServedNode<String, String> served = node.served();
     TrackedRequest<Changes<Bytes>> first =
-        track("first", served.admission().encodedChanges(1, SECOND));
+        track("first", served.admission().encodedChanges(Cursor.bare(0), SECOND));
     TrackedRequest<Changes<Bytes>> second =
-        track("second", served.admission().encodedChanges(1, SECOND));
+        track("second", served.admission().encodedChanges(Cursor.bare(0), SECOND));
     node.workers.runAll();
     assertThat(first.result().entries()).hasSize(1).isSameAs(second.result().entries());
 
@@ -142,7 +144,7 @@ class ChangeFeedTest {
   @Test
   @DisplayName("requests without an answer need no memory after their end")
   void manyReaders() {
-    SteppedNode node = new SteppedNode(Codec.utf8()).leading();
+    SteppedNode node = new SteppedNode(A, B, C);
     for (int round = 0; round < 3; round++) {
       List<TrackedRequest<Changes<String>>> readers = new ArrayList<>();
       for (int i = 0; i < 2000; i++) {
@@ -155,7 +157,7 @@ class ChangeFeedTest {
       assertThat(node.node.metrics().pendingBytes()).isZero();
     }
     TrackedRequest<Changes<String>> reader = changes(node, 1);
-    node.propose("x");
+    node.append(B, 1, EntryId.NONE, 1, new LogEntry(1, 1, EntryKind.COMMAND, Bytes.utf8("x")));
     node.workers.runAll();
     assertThat(commands(reader)).containsExactly("x");
     assertThat(node.node.metrics().pendingBytes()).isZero();
@@ -167,7 +169,7 @@ class ChangeFeedTest {
     SteppedNode node = new SteppedNode(Codec.utf8()).leading();
     node.propose("x".repeat(1 << 20));
     node.workers.runAll();
-    TrackedRequest<Changes<String>> waiting = changes(node, 100);
+    TrackedRequest<Changes<String>> waiting = changes(node, 4);
     List<WeakReference<Changes<String>>> answers = new ArrayList<>();
     for (int i = 0; i < 100; i++) {
       TrackedRequest<Changes<String>> reader = changes(node, 1);
@@ -183,9 +185,9 @@ class ChangeFeedTest {
   @DisplayName("a request fails if the codec or the disk fails, and when the server is closed")
   void failures() {
     SteppedNode node = new SteppedNode(Codec.utf8()).leading();
-    TrackedRequest<Changes<String>> waiting = changes(node, 100);
     node.propose("x");
     node.workers.runAll();
+    TrackedRequest<Changes<String>> waiting = changes(node, 4);
     node.storage.failReadsWith(new IOException("broken disk"));
     TrackedRequest<Changes<String>> reading = changes(node, 1);
     node.workers.runAll();

@@ -2,6 +2,8 @@
 package io.quorate.runtime.read;
 
 import static io.quorate.runtime.SteppedNode.A;
+import static io.quorate.runtime.SteppedNode.B;
+import static io.quorate.runtime.SteppedNode.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Applied;
@@ -9,6 +11,10 @@ import io.quorate.OverloadedException;
 import io.quorate.RaftConfig;
 import io.quorate.ReadConsistency;
 import io.quorate.fixtures.FaultyStorage;
+import io.quorate.model.Bytes;
+import io.quorate.model.EntryId;
+import io.quorate.model.EntryKind;
+import io.quorate.model.LogEntry;
 import io.quorate.runtime.SteppedNode;
 import io.quorate.runtime.SteppedNode.TrackedRequest;
 import java.util.ArrayList;
@@ -75,21 +81,24 @@ class WaitingReadsTest {
   @Test
   @DisplayName("each read is answered as soon as its index is applied, in any order")
   void inOrder() {
-    SteppedNode node = new SteppedNode(A).leading();
-    TrackedRequest<Integer> later = atLeast(node, 5);
-    TrackedRequest<Integer> sooner = atLeast(node, 4);
-    node.propose("x");
-    node.workers.runAll();
+    SteppedNode node = new SteppedNode(A, B, C);
+    TrackedRequest<Integer> later = atLeast(node, 3);
+    TrackedRequest<Integer> sooner = atLeast(node, 2);
+    commit(node, 1);
     assertThat(sooner.future()).isNotDone();
 
-    node.propose("y");
-    node.workers.runAll();
+    commit(node, 2);
     assertThat(sooner.result()).isEqualTo(2);
     assertThat(later.future()).isNotDone();
 
-    node.propose("z");
-    node.workers.runAll();
+    commit(node, 3);
     assertThat(later.result()).isEqualTo(3);
+  }
+
+  private static void commit(SteppedNode node, long index) {
+    EntryId before = index == 1 ? EntryId.NONE : new EntryId(index - 1, 1);
+    node.append(B, 1, before, index, new LogEntry(index, 1, EntryKind.COMMAND, Bytes.utf8("x")));
+    node.workers.runAll();
   }
 
   private static TrackedRequest<Integer> atLeast(SteppedNode node, long index) {

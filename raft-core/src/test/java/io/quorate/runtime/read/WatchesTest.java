@@ -175,6 +175,7 @@ class WatchesTest {
     node.workers.runAll();
     var read = track("read", node.node.readIndexed(node.applied::size, ReadConsistency.LOCAL));
     node.workers.runAll();
-    assertThat(read.result()).isEqualTo(new Indexed<>(1, command.result().index()));
+    assertThat(read.result())
+        .isEqualTo(new Indexed<>(1, command.result().index(), command.result().cursor()));
   }
 }

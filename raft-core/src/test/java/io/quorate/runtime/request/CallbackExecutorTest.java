@@ -12,6 +12,7 @@ import io.quorate.NotLeaderException;
 import io.quorate.ReadConsistency;
 import io.quorate.fixtures.Await;
 import io.quorate.model.EntryId;
+import io.quorate.model.internal.Cursor;
 import io.quorate.runtime.SteppedNode;
 import io.quorate.runtime.SteppedNode.TrackedRequest;
 import io.quorate.runtime.worker.ThreadWorkers;
@@ -59,7 +60,7 @@ class CallbackExecutorTest {
     Duration timeout = CONFIG.requestTimeout();
     List<CompletableFuture<?>> remote = List.of(
         node.served().admission().read(() -> 0, ReadConsistency.LINEARIZABLE, timeout),
-        node.served().admission().encodedChanges(100, timeout),
+        node.served().admission().encodedChanges(Cursor.bare(99), timeout),
         node.served().watches().watch(Optional::empty, ReadConsistency.LOCAL, timeout));
     CompletableFuture<?> backup = node.node.backup(directory.resolve("backup"));
     node.workers.runAll();

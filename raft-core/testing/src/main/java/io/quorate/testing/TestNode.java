@@ -114,6 +114,16 @@ record TestNode<C, R>(RaftNode<C, R> node, TestCluster<C, R, ?> cluster)
   }
 
   @Override
+  public CompletableFuture<Changes<C>> changes(String cursor) {
+    return virtual(node.changes(cursor));
+  }
+
+  @Override
+  public CompletableFuture<Changes<C>> changes(String cursor, Duration timeout) {
+    return virtual(node.changes(cursor, timeout));
+  }
+
+  @Override
   public CompletableFuture<Changes<C>> changes(long from) {
     return virtual(node.changes(from));
   }

@@ -25,6 +25,7 @@ import io.quorate.client.ClientRequest.Ask;
 import io.quorate.client.ClientRequest.SpreadLeaders;
 import io.quorate.client.ClientRequest.TakeSnapshot;
 import io.quorate.client.ClientResponse;
+import io.quorate.client.CursorField;
 import io.quorate.client.ExpectedMachine;
 import io.quorate.client.GroupIdentity;
 import io.quorate.client.RequestFlag;
@@ -38,6 +39,7 @@ import io.quorate.model.EntryId;
 import io.quorate.model.GroupId;
 import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
+import io.quorate.model.internal.Cursor;
 import io.quorate.session.KeyedCommand;
 import io.quorate.text.UserInput;
 import io.quorate.transport.netty.client.AdminCall;
@@ -232,19 +234,24 @@ public final class RaftClient<C, R> implements AutoCloseable {
       Query<Q, A> query, Q question, ReadConsistency consistency, Duration timeout) {
     return client.start(new QueryCall<>(
         ask(query, question, consistency),
+        /* wantsCursor= */ false,
         response -> query.answer().decode(response.content()),
         ClientCall.deadlineAfter(timeout)));
   }
 
   /**
-   * Runs a query, and tells the index of the state that it has seen. See {@link Indexed} for a
-   * query on an executor.
+   * Runs a query, and tells the index and the cursor of the state that it has seen. See
+   * {@link Indexed} for a query on an executor.
    */
   public <Q, A> CompletableFuture<Indexed<A>> queryIndexed(
       Query<Q, A> query, Q question, ReadConsistency consistency) {
     return client.start(new QueryCall<>(
         ask(query, question, consistency),
-        response -> new Indexed<>(query.answer().decode(response.content()), response.index()),
+        /* wantsCursor= */ true,
+        response -> new Indexed<>(
+            query.answer().decode(response.content()),
+            response.index(),
+            CursorField.in(response.fields(), response.index()).toString()),
         ClientCall.deadlineAfter(timeout)));
   }
 
@@ -274,20 +281,35 @@ public final class RaftClient<C, R> implements AutoCloseable {
   }
 
   /**
-   * Reads the change feed: the commands that the cluster has applied, in order, from an index on.
-   * See {@link io.quorate.RaftNode#changes}. The servers must allow it; see
+   * Reads the change feed: the commands that the cluster has applied, in order, after a cursor. See
+   * {@link io.quorate.RaftNode#changes(String)}. The servers must allow it; see
    * {@link io.quorate.RaftNode.Builder#changes}.
    *
-   * @param from index of the first entry that can be in the answer, at least 1
+   * @param cursor {@link Changes#START}, or the cursor of an answer, a write or a read
    * @return completes as soon as there is a command, or with an empty list after some seconds. It
    *     fails
    *     <ul>
    *       <li>with a {@link io.quorate.CompactedException} if log compaction has removed some of
    *           these commands. The client first asks each other server once, unless its retries are
    *           off, and the exception names the lowest index that one of them has
+   *       <li>with a {@link io.quorate.HistoryReplacedException} if the cursor comes from another
+   *           history
    *       <li>with an {@link io.quorate.UnavailableException} if no server has answered
    *       <li>with an {@link IllegalArgumentException} if the servers do not allow it
    *     </ul>
+   */
+  public CompletableFuture<Changes<C>> changes(String cursor) {
+    return changes(cursor, timeout);
+  }
+
+  /** Returns applied commands with this timeout; see {@link #changes(String)}. */
+  public CompletableFuture<Changes<C>> changes(String cursor, Duration timeout) {
+    Cursor after = Cursor.parse(requireNonNull(cursor, "cursor"));
+    return client.start(new ChangesCall<>(after, commands, ClientCall.deadlineAfter(timeout)));
+  }
+
+  /**
+   * Returns the applied commands from an index on; see {@link io.quorate.RaftNode#changes(long)}.
    */
   public CompletableFuture<Changes<C>> changes(long from) {
     return changes(from, timeout);
@@ -295,7 +317,8 @@ public final class RaftClient<C, R> implements AutoCloseable {
 
   /** Returns applied commands with this timeout; see {@link #changes(long)}. */
   public CompletableFuture<Changes<C>> changes(long from, Duration timeout) {
-    return client.start(new ChangesCall<>(from, commands, ClientCall.deadlineAfter(timeout)));
+    return client.start(
+        new ChangesCall<>(Cursor.bare(from - 1), commands, ClientCall.deadlineAfter(timeout)));
   }
 
   /**

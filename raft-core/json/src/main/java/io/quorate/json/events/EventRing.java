@@ -3,11 +3,11 @@ package io.quorate.json.events;
 
 import io.quorate.WatchKeys;
 import io.quorate.model.Bytes;
+import io.quorate.model.internal.Cursor;
 import io.quorate.runtime.hook.LogHistory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
@@ -45,7 +45,8 @@ public final class EventRing {
   /** The entry that is being applied, or the last one. */
   private long index;
 
-  private LogHistory history = _ -> null;
+  /** The log of the server, or null outside a node. */
+  private @Nullable LogHistory history;
 
   /** The last page, until the ring changes. Readers that keep up all ask for the same one. */
   private @Nullable Answer recent;
@@ -141,7 +142,7 @@ public final class EventRing {
   private Optional<Bytes> pageAfter(Cursor from) {
     if (from.index() < floor
         || from.index() > index
-        || (from.ring() != id && !from.history().equals(history.nameAt(from.index())))) {
+        || (from.ring() != id && (history == null || !history.contains(from)))) {
       return Optional.of(Page.GAP);
     }
     List<Bytes> events = new ArrayList<>();
@@ -158,7 +159,8 @@ public final class EventRing {
   }
 
   private Bytes page(long last, List<Bytes> parts) {
-    Cursor cursor = new Cursor(id, last, Objects.toString(history.nameAt(last), ""));
-    return new Page(cursor.toString(), parts).toBytes();
+    Cursor named = history == null ? Cursor.bare(last) : history.cursorAt(last);
+    return new Page(new Cursor(id, last, named.history(), named.term()).toString(), parts)
+        .toBytes();
   }
 }

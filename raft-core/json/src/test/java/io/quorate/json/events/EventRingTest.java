@@ -4,6 +4,7 @@ package io.quorate.json.events;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.Bytes;
+import io.quorate.model.internal.Cursor;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -4,6 +4,7 @@ package io.quorate.examples.gray;
 import static io.quorate.examples.gray.LocalServers.SMALL;
 
 import io.quorate.Codec;
+import io.quorate.Query;
 import io.quorate.RaftConfig;
 import io.quorate.RaftListener;
 import io.quorate.RaftNode;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -30,8 +32,9 @@ final class Bystanders {
 
   private Bystanders() {}
 
-  /** Sends a command that fits only while no other request waits, beside a read of the feed. */
+  /** Sends a command that fits only while no other request waits, beside a watch. */
   static Measurement besideLargeCommand() throws Exception {
+    Query<Long, Long> never = new Query<>("never", Codec.int64(), Codec.int64());
     LocalServers servers = new LocalServers(1);
     servers
         .server(0)
@@ -39,14 +42,14 @@ final class Bystanders {
         .start()
         .node(0, servers.machine(), Codec.bytes())
         .clients(Codec.int64())
-        .changes()
+        .watch(never, _ -> Optional.empty())
         .start();
     RaftClient<Bytes, Long> client = LocalServers.client(servers.port(0));
-    Runnable readFeed = () -> {
-      var _ = client.changes(Integer.MAX_VALUE);
+    Runnable watch = () -> {
+      var _ = client.watch(never, 0L, Duration.ofSeconds(2));
     };
-    readFeed.run();
-    Recorder.repeat(200, readFeed);
+    watch.run();
+    Recorder.repeat(200, watch);
     client.propose(SMALL).join();
     return standBy(
         client,

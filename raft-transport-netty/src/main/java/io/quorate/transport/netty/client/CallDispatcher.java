@@ -376,7 +376,7 @@ final class CallDispatcher {
 
   private void onAnswer(ClientCall<?> call, NodeAddress server, ClientResponse response) {
     Next next = call.retries.onAnswer(response.outcome());
-    if (retries && response.outcome() == Outcome.COMPACTED && call instanceof ChangesCall<?> feed) {
+    if (retries && ChangesCall.isCompacted(response) && call instanceof ChangesCall<?> feed) {
       feed.search(sender, server, response, found -> end(call, () -> feed.complete(found)));
       return;
     }
@@ -463,6 +463,7 @@ final class CallDispatcher {
     }
     if (call instanceof CommandCall<?> command) {
       lastWrite.onCompleted(response.term(), response.index());
+      command.history = sender.guard().expected().history();
       sweepsSinceResult = 0;
       session.onResult(command);
     }

@@ -4,31 +4,45 @@ package io.quorate.transport.netty.client;
 import io.quorate.Changes;
 import io.quorate.Codec;
 import io.quorate.CompactedException;
+import io.quorate.HistoryReplacedException;
 import io.quorate.client.ChangesFormat;
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
+import io.quorate.client.CursorField;
+import io.quorate.model.internal.Cursor;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.route.ClientServers;
+import io.quorate.wire.Fields;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A request for the applied commands from an index on. */
+/** A request for the applied commands after a cursor. */
 public final class ChangesCall<C> extends ClientCall<Changes<C>> {
-  private final long from;
+  private final Cursor after;
   private final Codec<C> commands;
 
-  public ChangesCall(long from, Codec<C> commands, long deadline) {
+  public ChangesCall(Cursor after, Codec<C> commands, long deadline) {
     super(deadline);
-    this.from = from;
+    this.after = after;
     this.commands = commands;
   }
 
   @Override
   ClientRequest.Action action() {
-    return new ClientRequest.ReadChanges(from);
+    return new ClientRequest.ReadChanges(after.index() + 1);
+  }
+
+  @Override
+  Fields fields() {
+    return CursorField.of(after.history().isEmpty() ? "" : after.toString(), false);
+  }
+
+  /** Returns whether another server may have the commands that this response refuses. */
+  static boolean isCompacted(ClientResponse response) {
+    return response.outcome() == Outcome.COMPACTED && response.content().isEmpty();
   }
 
   @Override
@@ -69,14 +83,23 @@ public final class ChangesCall<C> extends ClientCall<Changes<C>> {
     }
     long now = System.nanoTime();
     long share = Math.min((deadline - now) / others.size() * 3 / 4, sender.attemptNanos);
-    sender.ask(others.get(0), action(), now + share, (response, failure) -> {
-      // A server that lags answers without commands, and may never get them.
-      if (response != null && response.outcome() == Outcome.DONE && response.index() > from) {
-        onEnd.accept(response);
-      } else {
-        askFirst(sender, others.subList(1, others.size()), longerFeed(refusal, response), onEnd);
-      }
-    });
+    sender.ask(
+        others.get(0),
+        action(),
+        fields(),
+        RequestSender.Kind.FIXED,
+        now + share,
+        (response, failure) -> {
+          // A server that lags answers without commands, and may never get them.
+          if (response != null
+              && response.outcome() == Outcome.DONE
+              && response.index() > after.index() + 1) {
+            onEnd.accept(response);
+          } else {
+            askFirst(
+                sender, others.subList(1, others.size()), longerFeed(refusal, response), onEnd);
+          }
+        });
   }
 
   private static ClientResponse longerFeed(ClientResponse refusal, @Nullable ClientResponse other) {
@@ -96,15 +119,20 @@ public final class ChangesCall<C> extends ClientCall<Changes<C>> {
 
   @Override
   void succeed(ClientResponse response) {
-    future.complete(
-        new Changes<>(ChangesFormat.read(response.content(), commands), response.index()));
+    future.complete(new Changes<>(
+        ChangesFormat.read(response.content(), commands),
+        response.index(),
+        CursorField.in(response.fields(), response.index() - 1).toString()));
   }
 
   @Override
   void fail(ClientResponse response) {
+    String text = response.content().toUtf8();
     future.completeExceptionally(
-        response.outcome() == Outcome.COMPACTED
-            ? new CompactedException(response.index())
-            : new IllegalArgumentException(response.content().toUtf8()));
+        response.outcome() != Outcome.COMPACTED
+            ? new IllegalArgumentException(text)
+            : isCompacted(response)
+                ? new CompactedException(response.index())
+                : new HistoryReplacedException(text, response.index()));
   }
 }

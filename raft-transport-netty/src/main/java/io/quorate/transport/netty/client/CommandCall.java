@@ -8,6 +8,7 @@ import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.ClientSession;
+import io.quorate.client.CursorField;
 import io.quorate.client.RetriedCommand;
 import io.quorate.model.Bytes;
 import io.quorate.wire.Fields;
@@ -15,6 +16,9 @@ import io.quorate.wire.Fields;
 /** A command for the state machine. */
 public final class CommandCall<R> extends ClientCall<Applied<R>> implements ClientSession.Call {
   final long madeAt = System.nanoTime();
+
+  /** The history of the result, unless the response names another. */
+  String history = "";
 
   private final RetriedCommand command;
   private final Codec<R> results;
@@ -80,7 +84,9 @@ public final class CommandCall<R> extends ClientCall<Applied<R>> implements Clie
   void succeed(ClientResponse response) {
     R result =
         response.outcome() == Outcome.DONE_WITH_NULL ? null : results.decode(response.content());
-    future.complete(new Applied<>(result, response.index(), response.term()));
+    String forked = CursorField.in(response.fields(), 0).history();
+    future.complete(new Applied<>(
+        result, response.index(), response.term(), forked.isEmpty() ? history : forked));
   }
 
   @Override

@@ -1,30 +1,47 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.client;
 
+import io.quorate.HistoryReplacedException;
 import io.quorate.ReadConsistency;
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientResponse;
+import io.quorate.client.ClientResponse.Outcome;
+import io.quorate.client.CursorField;
 import io.quorate.client.ReasonField;
 import io.quorate.text.QueryException;
+import io.quorate.wire.Fields;
 import java.util.function.Function;
 
 /** A question to the state machine. */
 public final class QueryCall<A> extends ClientCall<A> {
   private final ClientRequest.Ask ask;
+  private final Fields fields;
   private final Function<ClientResponse, A> answers;
 
   /** Index of the latest command of this client that had completed when the query began, or 0. */
   long ownWrite;
 
-  public QueryCall(ClientRequest.Ask ask, Function<ClientResponse, A> answers, long deadline) {
+  public QueryCall(
+      ClientRequest.Ask ask,
+      boolean wantsCursor,
+      Function<ClientResponse, A> answers,
+      long deadline) {
     super(deadline);
     this.ask = ask;
+    this.fields = CursorField.of(
+        ask.consistency() instanceof ReadConsistency.AtLeast atLeast ? atLeast.cursor() : "",
+        wantsCursor);
     this.answers = answers;
   }
 
   @Override
   ClientRequest.Action action() {
     return ask;
+  }
+
+  @Override
+  Fields fields() {
+    return fields;
   }
 
   /**
@@ -68,8 +85,11 @@ public final class QueryCall<A> extends ClientCall<A> {
 
   @Override
   void fail(ClientResponse response) {
-    future.completeExceptionally(new QueryException(
-        ReasonField.in(response),
-        "the query " + ask.query() + " failed: " + response.content().toUtf8()));
+    String text = response.content().toUtf8();
+    future.completeExceptionally(
+        response.outcome() == Outcome.COMPACTED && !text.isEmpty()
+            ? new HistoryReplacedException(text, response.index())
+            : new QueryException(
+                ReasonField.in(response), "the query " + ask.query() + " failed: " + text));
   }
 }

@@ -174,7 +174,7 @@ class HedgedReadsTest {
   @Test
   @DisplayName("the second server gets the same consistency, and waits for the client's own write")
   void consistency() {
-    ReadConsistency own = ReadConsistency.after(client.propose("x").join());
+    ReadConsistency own = ReadConsistency.atLeast(client.propose("x").join().index());
     ReadConsistency later = ReadConsistency.atLeast(ScriptedServers.INDEX + 1);
     servers.a.mode = Mode.SILENT;
     assertThat(Stream.of(
@@ -206,7 +206,7 @@ class HedgedReadsTest {
   @Test
   @DisplayName("the preferred server waits for the client's own write too")
   void ownWriteOnPreferred() {
-    ReadConsistency own = ReadConsistency.after(client.propose("x").join());
+    ReadConsistency own = ReadConsistency.atLeast(client.propose("x").join().index());
     assertThat(consistencyReceived(ReadConsistency.LOCAL)).isEqualTo(own);
   }
 

@@ -83,18 +83,11 @@ class KeysAndWatchesTest {
     cluster.start();
     try (RaftClient<Long, Long> client = cluster.client(cluster.leader().id())) {
       Applied<Long> before = client.propose(4L).join();
-      assertThat(client
-              .queryIndexed(CounterCluster.BESIDE, 3L, ReadConsistency.LOCAL)
-              .join())
-          .isEqualTo(new Indexed<>(
-              7L,
-              cluster
-                  .leader()
-                  .changes(before.index() + 1)
-                  .join()
-                  .entries()
-                  .get(0)
-                  .index()));
+      var read =
+          client.queryIndexed(CounterCluster.BESIDE, 3L, ReadConsistency.LOCAL).join();
+      var beside = cluster.leader().changes(before.cursor()).join();
+      assertThat(read)
+          .isEqualTo(new Indexed<>(7L, beside.entries().get(0).index(), beside.cursor()));
     }
   }
 
@@ -136,7 +129,7 @@ class KeysAndWatchesTest {
       assertThat(client
               .queryIndexed(CounterCluster.TIMES, 2L, ReadConsistency.LINEARIZABLE)
               .join())
-          .isEqualTo(new Indexed<>(22L, last.index()));
+          .isEqualTo(new Indexed<>(22L, last.index(), last.cursor()));
     }
   }
 

@@ -137,7 +137,7 @@ class ParkedWatchesTest {
     servers.electSecond();
     Await.until(() -> {
       Ask stale = new Ask("name", ReadConsistency.LOCAL, Bytes.EMPTY);
-      var _ = client.start(new QueryCall<>(stale, _ -> "", ClientCall.deadlineAfter(HOUR)));
+      var _ = client.start(new QueryCall<>(stale, false, _ -> "", ClientCall.deadlineAfter(HOUR)));
       for (Held held = servers.a.held.poll(); held != null; held = servers.a.held.poll()) {
         if (WatchTimeoutField.of(held.request()) == null) {
           held.answer(Outcome.DONE);

@@ -1,16 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.client;
 
+import static io.quorate.transport.netty.client.CounterCluster.TIMES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.Applied;
+import io.quorate.Changes;
 import io.quorate.CompactedException;
+import io.quorate.HistoryReplacedException;
+import io.quorate.ReadConsistency;
 import io.quorate.SnapshotPolicy;
 import io.quorate.fixtures.Await;
 import io.quorate.fixtures.Steady;
 import io.quorate.fixtures.proxy.TcpProxy;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,6 +66,28 @@ class RemoteFeedTest {
         .isInstanceOfSatisfying(
             CompactedException.class, e -> assertThat(e.firstIndex()).isEqualTo(first));
     assertThat(reader.client.changes(first).join().entries()).hasSize(2);
+  }
+
+  @Test
+  void aClientHasTheCursorsOfItsServersAndPassesThemOn() {
+    var client = reader.client;
+    Applied<Long> write = client.propose(1L).join();
+    assertThat(write.cursor())
+        .isEqualTo(cluster.leader().changes(Changes.START).join().cursor())
+        .isEqualTo(client.changes(Changes.START).join().cursor())
+        .isEqualTo(
+            client.queryIndexed(TIMES, 1L, ReadConsistency.after(write)).join().cursor());
+    client.propose(2L).join();
+    assertThat(client.changes(write.cursor()).join().entries()).hasSize(1);
+
+    String foreign = new Applied<>(0, write.index(), write.term(), "a".repeat(32) + "/0").cursor();
+    for (var request : List.of(
+        client.changes(foreign),
+        client.query(TIMES, 1L, ReadConsistency.after(foreign)),
+        client.changes(100),
+        client.query(TIMES, 1L, ReadConsistency.atLeast(100)))) {
+      assertThatThrownBy(request::join).hasCauseInstanceOf(HistoryReplacedException.class);
+    }
   }
 
   @Test
