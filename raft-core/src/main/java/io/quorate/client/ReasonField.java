@@ -30,7 +30,8 @@ public final class ReasonField {
       FailureReason.KEY_REUSED,
       FailureReason.REPEAT,
       FailureReason.UNKNOWN_QUERY,
-      FailureReason.UNREADABLE);
+      FailureReason.UNREADABLE,
+      FailureReason.OTHER_CLUSTER);
 
   private ReasonField() {}
 

@@ -33,5 +33,8 @@ public enum FailureReason {
   UNKNOWN_QUERY,
 
   /** The codec of the server cannot decode the question of a query. */
-  UNREADABLE
+  UNREADABLE,
+
+  /** The servers that a client was given belong to another cluster now. */
+  OTHER_CLUSTER
 }

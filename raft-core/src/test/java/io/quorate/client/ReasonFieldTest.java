@@ -25,7 +25,8 @@ class ReasonFieldTest {
         "KEY_REUSED",
         "REPEAT",
         "UNKNOWN_QUERY",
-        "UNREADABLE");
+        "UNREADABLE",
+        "OTHER_CLUSTER");
     for (FailureReason reason : FailureReason.values()) {
       ClientResponse read = ClientResponse.fromBytes(
           ReasonField.refusal(Outcome.FAILED, reason, "any text", 7).toBytes());

@@ -8,12 +8,14 @@ import io.quorate.Codec;
 import io.quorate.NotLeaderException;
 import io.quorate.OverloadedException;
 import io.quorate.Query;
+import io.quorate.RaftException;
 import io.quorate.RaftNode;
 import io.quorate.ReadConsistency;
 import io.quorate.ReadTimeoutException;
 import io.quorate.UnavailableException;
 import io.quorate.concurrent.WaitCheck;
 import io.quorate.model.Bytes;
+import io.quorate.text.FailureReason;
 import io.quorate.transport.netty.RaftClient;
 import java.time.Duration;
 import java.util.Optional;
@@ -152,7 +154,9 @@ interface Route<S> {
 
     @Override
     public boolean mayRetry(Throwable failure) {
-      return !client.isClosed() && Route.super.mayRetry(failure);
+      return !client.isClosed()
+          && RaftException.reasonOf(failure) != FailureReason.OTHER_CLUSTER
+          && Route.super.mayRetry(failure);
     }
 
     private CompletableFuture<Bytes> ask(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.RaftNode;
 import io.quorate.Recovery;
+import io.quorate.UnavailableException;
 import io.quorate.examples.CodeBlocks;
 import io.quorate.examples.events.Directory.Event;
 import io.quorate.examples.events.Directory.Heartbeat;
@@ -21,6 +22,7 @@ import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.loopback.LoopbackPorts;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -86,6 +88,26 @@ class DirectoryTest {
       }
     }
     Await.until(following::isCompletedExceptionally);
+  }
+
+  @Test
+  @Tag("thorough")
+  void aRemoteMirrorFailsWhenAnotherClusterHasReplacedItsOwn(@TempDir Path home) throws Exception {
+    String address = LoopbackPorts.reserveAddress();
+    var builder = Directory.SERVICE.clientBuilder("hosts").servers(address);
+    try (var client = builder.timeout(Duration.ofSeconds(1)).build()) {
+      Caller<Directory> remote = Directory.SERVICE.caller(client);
+      try (var _ = start(Directory.SERVICE.newStateMachine(), address, home.resolve("old"))) {
+        remote.withTimeout(Await.LIMIT).call(new Heartbeat("alpha")).join();
+      }
+      try (var _ = start(Directory.SERVICE.newStateMachine(), address, home.resolve("new"))) {
+        CompletableFuture<Void> following = new HostMirror().follow(remote);
+        Await.until(following::isDone);
+        assertThat(following.exceptionNow())
+            .isInstanceOf(UnavailableException.class)
+            .hasMessageContaining("its identity is");
+      }
+    }
   }
 
   private static RaftNode<TypedCommand<Directory, ?>, Bytes> start(

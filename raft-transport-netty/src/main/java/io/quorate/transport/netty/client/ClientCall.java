@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.client;
 
+import io.quorate.RaftException;
 import io.quorate.UnavailableException;
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.RetryState;
 import io.quorate.concurrent.RequestFuture;
+import io.quorate.text.FailureReason;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.link.RequestFailedException;
 import io.quorate.transport.netty.link.RequestFailedException.Delivery;
@@ -201,7 +203,13 @@ public abstract class ClientCall<T> {
     String advice = wasReceived ? "" : NEW_LINE + "Check these addresses, and " + check;
     String stranger = guard.describeStrangerBesides(obstacles.keySet());
     String avoided = stranger == null ? "" : NEW_LINE + stranger;
-    giveUp(tried + String.join(NEW_LINE, obstacles.values()) + avoided + advice);
+    String reason = tried + String.join(NEW_LINE, obstacles.values()) + avoided + advice;
+    if (guard.isReplaced() && (this instanceof QueryCall || this instanceof WatchCall)) {
+      future.completeExceptionally(
+          RaftException.withReason(FailureReason.OTHER_CLUSTER, new UnavailableException(reason)));
+    } else {
+      giveUp(reason);
+    }
   }
 
   /** Fails the call for this reason. */

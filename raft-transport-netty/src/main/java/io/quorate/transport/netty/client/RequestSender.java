@@ -340,6 +340,7 @@ final class RequestSender {
         end(null, e);
         return;
       }
+      guard.onAnswer(server, origin, System.nanoTime());
       GroupIdentity named = IdentityFields.namedIn(response);
       boolean wasAdmitted =
           named == null ? origin == Origin.OWN : IdentityFields.admits(request, named);

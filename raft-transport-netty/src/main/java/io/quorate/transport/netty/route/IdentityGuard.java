@@ -31,6 +31,9 @@ public final class IdentityGuard {
 
   private static final long ASK_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+  /** Time for which only strangers must answer, so that a short outage replaces no cluster. */
+  private static final long REPLACED_NANOS = TimeUnit.SECONDS.toNanos(10);
+
   private final ExpectedIdentity<NodeAddress> expected;
   private final MachineGuard machine;
   private final List<NodeAddress> given;
@@ -43,6 +46,11 @@ public final class IdentityGuard {
   private final Map<NodeAddress, GroupIdentity> strangers = new HashMap<>();
 
   private long askAt = System.nanoTime();
+
+  /** Time of the first answer of a stranger at a given address since one of the group, or null. */
+  private @Nullable Long replacedSince;
+
+  private boolean isReplaced;
   private boolean isComparing;
   private @Nullable String disagreement;
 
@@ -76,6 +84,22 @@ public final class IdentityGuard {
   /** Returns how a given address has ever contradicted the identity of a tool, or null. */
   public @Nullable String disagreement() {
     return isComparing ? disagreement : null;
+  }
+
+  /** Notes who has answered at an address. */
+  public void onAnswer(NodeAddress address, Origin origin, long now) {
+    if (origin == Origin.OWN) {
+      replacedSince = null;
+      isReplaced = false;
+    } else if (strangers.containsKey(address) && given.contains(address)) {
+      replacedSince = replacedSince == null ? now : replacedSince;
+      isReplaced = now - replacedSince >= REPLACED_NANOS;
+    }
+  }
+
+  /** Returns whether another cluster keeps answering at a given address, and the group nowhere. */
+  public boolean isReplaced() {
+    return isReplaced;
   }
 
   /** Judges a response, and warns of a stranger once. */
