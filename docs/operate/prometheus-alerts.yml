@@ -100,6 +100,11 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations: {summary: "{{ $labels.job }}, {{ $labels.node }}: a leader service does not start, so it runs nowhere"}
+      - alert: QuorateTimerFailing
+        expr: raft_findings{kind="timer-failing"} > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.job }}, {{ $labels.node }}: a timer throws, so nothing expires: see the server's log"}
       - alert: QuorateSnapshotFailed
         expr: raft_findings{kind="snapshot-failed"} > 0
         for: 5m

@@ -25,6 +25,7 @@ tests:
       - {series: 'raft_findings{job="not-serving", kind="not-serving"}', values: 1x20}
       - {series: 'raft_findings{job="degraded", kind="degraded"}', values: 1x20}
       - {series: 'raft_findings{job="leader-service", kind="leader-service"}', values: 1x20}
+      - {series: 'raft_findings{job="timer-failing", kind="timer-failing"}', values: 1x20}
       - {series: 'raft_findings{job="snapshot-failed", kind="snapshot-failed"}', values: 1x20}
       - {series: 'raft_findings{job="undecided-command", kind="undecided-command"}', values: 1x20}
       - {series: 'raft_findings{job="clock", kind="clock"}', values: 1x20}
@@ -65,6 +66,7 @@ tests:
           - {labels: '{job="not-serving", alertname="QuorateNotServing"}', value: 1}
           - {labels: '{job="degraded", alertname="QuorateDegraded"}', value: 1}
           - {labels: '{job="leader-service", alertname="QuorateLeaderService"}', value: 1}
+          - {labels: '{job="timer-failing", alertname="QuorateTimerFailing"}', value: 1}
           - {labels: '{job="snapshot-failed", alertname="QuorateSnapshotFailed"}', value: 1}
           - {labels: '{job="undecided-command", alertname="QuorateUndecidedCommand"}', value: 1}
           - {labels: '{job="clock", alertname="QuorateClock"}', value: 1}

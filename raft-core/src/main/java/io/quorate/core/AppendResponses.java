@@ -71,7 +71,7 @@ final class AppendResponses {
   }
 
   private FollowerReport report(long promise, boolean quiescent) {
-    Failed failed = applying.failures().durablyFailed();
+    Failed failed = applying.failures().vote();
     return new FollowerReport(
         applying.failures().reportedIndex(),
         failed == null ? 0 : failed.index(),
@@ -93,7 +93,7 @@ final class AppendResponses {
   void reportFailure() {
     AppendEntriesResponse last = lastAnswer;
     if (last != null
-        && applying.failures().durablyFailed() != null
+        && applying.failures().vote() != null
         && isForLeader(last)
         && last.result() instanceof Accepted accepted) {
       state.acknowledge(repeat(last, accepted), accepted.matchIndex());

@@ -33,6 +33,9 @@ record Appending(NodeState state, AppendResponses answers, RelayLearner relay) {
     // from an earlier leader, so they must be neither committed nor acknowledged.
     long verified = request.lastIndex();
     state.commitTo(Math.min(request.leaderCommit(), verified));
+    if (request.leaderCommit() > 0 && state.log.termAt(state.log.lastIndex()) == request.term()) {
+      state.settledTerm = request.term();
+    }
     answers.accept(request, Math.max(verified, relay.verified()));
     relay.onLeader();
     state.restartWait.onMatched(verified, state.currentTerm);

@@ -3,6 +3,7 @@ package io.quorate.core;
 
 import io.quorate.core.Role.Follower;
 import io.quorate.core.api.Effect;
+import io.quorate.core.api.Input;
 import io.quorate.core.log.EntryFetch;
 import io.quorate.core.log.ProtocolViolation;
 import io.quorate.model.Bytes;
@@ -10,6 +11,7 @@ import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;
 import io.quorate.model.SnapshotMetadata;
+import io.quorate.model.internal.CommandOutcome;
 import java.util.Collections;
 import java.util.List;
 import java.util.NavigableMap;
@@ -66,10 +68,9 @@ final class Applying {
     }
   }
 
-  /**
-   * Notes that the state machine has failed on this command. It has applied everything before it.
-   */
-  void onFailed(long index, String reason) {
+  /** Notes that the state machine has failed on an entry. It has applied everything before it. */
+  void onFailed(Input.ApplyFailed report) {
+    long index = report.failure().index();
     if (isRestoring()) {
       return; // The snapshot already contains the outcome of the command.
     }
@@ -78,7 +79,7 @@ final class Applying {
           "index " + index + " failed, but the state machine was not applying it");
     }
     onApplied(index - 1);
-    failures.onFailed(index, reason);
+    failures.onFailed(report);
   }
 
   FailedCommandWait failures() {
@@ -166,6 +167,9 @@ final class Applying {
     if (state.options.witness()) {
       return; // There is no state machine that could apply entries.
     }
+    if (failures.giveUpIfWrong(handedOut)) {
+      onApplied(handedOut); // The snapshot must contain all that the state machine has received.
+    }
     failures.goOnIfDecided(handedOut);
     failures.stopBeforeEarlierFailure(isIdle());
     if (!failures.awaitSnapshotIfContained(handedOut, isIdle())) {
@@ -185,9 +189,11 @@ final class Applying {
         entries = all.subList(0, (int) (ready() - handedOut));
       }
       NavigableMap<Long, LogEntry> replaced = Collections.emptyNavigableMap();
+      NavigableMap<Long, CommandOutcome> failedTimers = Collections.emptyNavigableMap();
       if (!state.log.outcomes().isEmpty()) {
         replaced = new TreeMap<>();
-        entries = failures.followOutcomes(entries, replaced);
+        failedTimers = new TreeMap<>();
+        entries = failures.followOutcomes(entries, replaced, failedTimers);
       }
       if (entries.size() < all.size()) {
         // Without this step, the same entries would be loaded again and again.
@@ -200,7 +206,7 @@ final class Applying {
       bytesHandedOut += weight;
       handedOut += entries.size();
       state.applyStall.onWork(state.now);
-      state.outbox.add(new Effect.Apply(entries, weight, replaced));
+      state.outbox.add(new Effect.Apply(entries, weight, replaced, failedTimers));
     }
   }
 

@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core;
 
+import static java.util.Objects.requireNonNull;
+
 import io.quorate.core.FailedCommandWait.Failed;
 import io.quorate.core.Role.Leader;
+import io.quorate.core.api.Attempt;
 import io.quorate.core.api.FailedCommandOpen;
+import io.quorate.core.api.Input;
 import io.quorate.core.progress.Progress;
 import io.quorate.message.FollowerReport;
 import io.quorate.model.ClusterConfiguration;
-import io.quorate.model.EntryKind;
 import io.quorate.model.NodeId;
 import io.quorate.model.internal.CommandOutcome;
 import java.util.Collection;
@@ -40,8 +43,8 @@ final class FailedCommandAgreement {
   }
 
   /** Notes that the state machine of this server has failed on a command. */
-  void onFailed(long index, String reason) {
-    applying.onFailed(index, reason);
+  void onFailed(Input.ApplyFailed report) {
+    applying.onFailed(report);
     if (state.role instanceof Leader leader) {
       // The answers of the followers tell whether they have applied the command.
       leader.followers.forEach(Progress::requestHeartbeat);
@@ -69,7 +72,7 @@ final class FailedCommandAgreement {
       }
     }
     open = null;
-    Failed failed = applying.failures().durablyFailed();
+    Failed failed = applying.failures().vote();
     if (failed == null || state.log.outcomes().of(failed.index()) != null) {
       return;
     }
@@ -103,8 +106,16 @@ final class FailedCommandAgreement {
       }
     }
     FailedCommandVote vote = new FailedCommandVote(state, leader, failed, state.configuration());
-    if ((from != null && vote.hasApplied(from)) || vote.hasMajorityApplied()) {
+    List<Progress> exposed = failed.isDoubtful() ? mayHaveAcknowledged(vote) : List.of();
+    if ((from != null && vote.hasApplied(from))
+        || vote.hasMajorityApplied()
+        || exposed.stream().anyMatch(vote::hasApplied)) {
       append(failed, false);
+    } else if (!exposed.isEmpty()) {
+      exposed.forEach(follower -> letTry(follower, failed));
+      if (!waits(leader, exposed.stream().map(follower -> follower.id).toList(), failed, true)) {
+        applying.failures().tryAgain(failed, Attempt.LENIENT);
+      }
     } else if (from != null
         && from.forwarded.released() >= failed.index()
         && !vote.hasFailed(from.id)) {
@@ -114,6 +125,19 @@ final class FailedCommandAgreement {
     } else if (!waits(leader, state.configuration().allVoters(), failed, false)) {
       decideWithoutMajority(vote, from);
     }
+  }
+
+  /**
+   * Returns the followers that may have applied the command, and acknowledged it or a later one. A
+   * follower that must learn the outcome of an earlier command also gets the entries before that.
+   */
+  private static List<Progress> mayHaveAcknowledged(FailedCommandVote vote) {
+    return vote.leader()
+        .senders()
+        .filter(
+            follower -> follower.forwarded.mayBeAcknowledgedFrom(vote.failed().index()))
+        .filter(follower -> !vote.hasFailed(follower.id))
+        .toList();
   }
 
   /** Decides after all voters that can try the command have done so, except for its sender. */
@@ -228,18 +252,18 @@ final class FailedCommandAgreement {
   }
 
   /** Appends an operator's decision about the open command. */
-  void decide(FailedCommandOpen command, boolean asFailed) {
-    append(new CommandOutcome(command.index(), asFailed, asFailed ? command.reason() : ""));
+  void decide(boolean asFailed) {
+    append(requireNonNull(applying.failures().failed()), asFailed);
     open = null;
   }
 
   private void append(Failed failed, boolean asFailed) {
-    append(new CommandOutcome(failed.index(), asFailed, asFailed ? failed.reason() : ""));
+    append(asFailed ? failed.outcome() : new CommandOutcome(failed.index(), false, ""));
   }
 
   private void append(CommandOutcome outcome) {
     if (state.log.outcomes().of(outcome.index()) == null) {
-      leaderLog.append(EntryKind.OUTCOME, outcome.toBytes());
+      leaderLog.append(outcome.kind(), outcome.toBytes());
     }
   }
 }

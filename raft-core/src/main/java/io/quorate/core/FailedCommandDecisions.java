@@ -37,7 +37,7 @@ final class FailedCommandDecisions {
     } else if (!leaderLog.mayAppend()) {
       end(request, "the leadership is being transferred");
     } else {
-      agreement.decide(open, request.asFailed());
+      agreement.decide(request.asFailed());
       pending = request;
       entry = state.log.lastIndex();
     }

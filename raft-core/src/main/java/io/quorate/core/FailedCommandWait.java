@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core;
 
+import io.quorate.core.api.Attempt;
 import io.quorate.core.api.Effect;
+import io.quorate.core.api.Input;
 import io.quorate.core.api.StopReason;
 import io.quorate.core.api.StopReason.Remedy;
 import io.quorate.core.log.FailedCommandOutcomes.Decided;
@@ -9,6 +11,7 @@ import io.quorate.model.Bytes;
 import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;
 import io.quorate.model.SnapshotMetadata;
+import io.quorate.model.internal.CommandOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,12 +26,42 @@ import org.jspecify.annotations.Nullable;
  */
 final class FailedCommandWait {
   /**
-   * A command on which the state machine failed.
+   * An entry on whose command or timer the state machine failed.
    *
+   * @param outcome the outcome for which this server votes
+   * @param next the next attempt if that might succeed, or null
    * @param appliedBefore whether this server had applied the command before it was started again,
    *     perhaps with another release
+   * @param hasFollowed whether the state machine knew a failed outcome of the entry, and has failed
+   *     on a part that counts as applied
    */
-  record Failed(long index, String reason, long since, boolean appliedBefore) {}
+  record Failed(
+      CommandOutcome outcome,
+      @Nullable Attempt next,
+      long since,
+      boolean appliedBefore,
+      boolean hasFollowed) {
+    long index() {
+      return outcome.index();
+    }
+
+    String reason() {
+      return outcome.reason();
+    }
+
+    /** Returns whether the failure is no reason to undo a command that was acknowledged. */
+    boolean isDoubtful() {
+      return next == Attempt.LENIENT;
+    }
+
+    /**
+     * Returns whether the vote goes to the disk, which has only the index. After a restart, any
+     * release takes that for a certain failure of the command.
+     */
+    boolean isStored() {
+      return !appliedBefore && !isDoubtful() && outcome.timer() == null;
+    }
+  }
 
   private final NodeState state;
 
@@ -58,10 +91,15 @@ final class FailedCommandWait {
     return leftOut;
   }
 
-  void onFailed(long index, String reason) {
-    boolean wasApplied = index <= appliedBefore;
-    failed = new Failed(index, reason, state.now, wasApplied);
-    if (!wasApplied) {
+  void onFailed(Input.ApplyFailed report) {
+    long index = report.failure().index();
+    failed = new Failed(
+        report.failure(),
+        report.next(),
+        state.now,
+        index <= appliedBefore,
+        leftOut.contains(index));
+    if (failed.isStored()) {
       state.persistence.onFailed(index);
     }
     // The state machine does not hang: it waits for the decision of the cluster.
@@ -83,14 +121,17 @@ final class FailedCommandWait {
   }
 
   /**
-   * Returns the same command once the failure is on disk, so that a restart cannot undo it; or
-   * null. If this server had applied the command before, the command does not count as failed, and
-   * the disk need not know.
+   * Returns the same command once the failure is a vote, or null. A stored failure must be on disk,
+   * so that a restart cannot undo it. A doubtful one is a vote only in the term of its entry, whose
+   * leader knows who may have acknowledged the command.
    */
   @Nullable
-  Failed durablyFailed() {
-    return failed != null
-            && (failed.appliedBefore || state.persistence.isFailureDurable(failed.index))
+  Failed vote() {
+    if (failed == null
+        || (failed.isStored() && !state.persistence.isFailureDurable(failed.index()))) {
+      return null;
+    }
+    return !failed.isDoubtful() || state.log.termAt(failed.index()) == state.currentTerm
         ? failed
         : null;
   }
@@ -135,7 +176,8 @@ final class FailedCommandWait {
         && failedBefore == state.lastApplied + 1
         && failedBefore <= state.commitIndex
         && decided(failedBefore) == null) {
-      failed = new Failed(failedBefore, "it failed before this server started", state.now, false);
+      var outcome = new CommandOutcome(failedBefore, true, "it failed before this server started");
+      failed = new Failed(outcome, null, state.now, false, false);
     }
   }
 
@@ -160,19 +202,78 @@ final class FailedCommandWait {
     return decided == null || decided.at() > state.commitIndex ? null : decided;
   }
 
-  /** Continues once the cluster has decided the outcome of the failed command. */
+  /**
+   * Ends the wait if only a snapshot can repair a state in memory, and returns whether that is so.
+   * The state then contains a call of a timer that counts as failed, or it has failed on what
+   * counts as applied because it contains an earlier failed entry.
+   */
+  boolean giveUpIfWrong(long handedOut) {
+    Failed entry = failed;
+    Decided decided = entry == null ? null : decided(entry.index());
+    if (entry == null || decided == null || entry.index() > handedOut || state.durableState) {
+      return false;
+    }
+    boolean isWrong =
+        (!entry.hasFollowed && entry.outcome.timerCalls() > decided.outcome().timerCalls())
+            || (countsAsApplied(entry, decided)
+                && decided(leftOut.firstMissing(entry.index() - 1)) != null);
+    failed = isWrong ? null : entry;
+    return isWrong;
+  }
+
+  /** Continues once the cluster has decided the outcome, or if a further attempt is due. */
   void goOnIfDecided(long handedOut) {
-    Decided decided = failed == null ? null : decided(failed.index);
-    if (failed == null || decided == null) {
+    Failed entry = failed;
+    if (entry == null) {
       return;
     }
-    if (failed.index > handedOut) {
+    Decided decided = decided(entry.index());
+    if (decided == null) {
+      tryAgainIfUndecided(entry);
+    } else if (entry.index() > handedOut) {
       failed = null; // The state machine still has to receive the command, or a no-op instead.
-    } else if (decided.outcome().failed() && leftOut.add(decided)) {
-      state.outbox.add(new Effect.CommandFailed(failed.index));
-      failed = null;
-      state.applyStall.onWork(state.now);
+    } else if (countsAsApplied(entry, decided)) {
+      if (entry.next != null) {
+        goOn(new Effect.TryAgain(entry.index(), Attempt.LAST, decided.outcome()));
+      }
+    } else if (leftOut.add(decided)) {
+      goOn(
+          entry.outcome.timer() == null
+              ? new Effect.CommandFailed(entry.index())
+              : new Effect.TryAgain(entry.index(), Attempt.LAST, decided.outcome()));
     }
+  }
+
+  private static boolean countsAsApplied(Failed entry, Decided decided) {
+    return !decided.outcome().failed() || entry.hasFollowed;
+  }
+
+  /**
+   * Gives an entry a further attempt if it may have been acknowledged. The leader of its term may
+   * have counted the failure, so that waits until such a decision can no longer be committed.
+   */
+  private void tryAgainIfUndecided(Failed entry) {
+    Decided pending = state.log.outcomes().of(entry.index());
+    if (!entry.isDoubtful() || (pending != null && pending.outcome().failed())) {
+      return;
+    }
+    long settledTerm = Math.max(state.settledTerm, state.log.termAt(state.commitIndex));
+    if (entry.appliedBefore) {
+      tryAgain(entry, Attempt.LAST);
+    } else if (settledTerm > state.log.termAt(entry.index())) {
+      tryAgain(entry, Attempt.LENIENT);
+    }
+  }
+
+  /** Takes the vote back, and lets the state machine try an entry that has no outcome again. */
+  void tryAgain(Failed entry, Attempt attempt) {
+    goOn(new Effect.TryAgain(entry.index(), attempt, null));
+  }
+
+  private void goOn(Effect effect) {
+    state.outbox.add(effect);
+    failed = null;
+    state.applyStall.onWork(state.now);
   }
 
   /**
@@ -181,32 +282,35 @@ final class FailedCommandWait {
    */
   @Nullable
   StopReason cannotGoOn() {
-    Decided decided = failed == null ? null : decided(failed.index);
+    Decided decided = failed == null ? null : decided(failed.index());
     return failed == null
             || decided == null
             // The outcome must be on disk before the server stops. After a restart, the server
             // tries the command again only if its log contains the outcome.
             || decided.at() > state.persistence.durableIndex()
-            || decided.outcome().failed()
+            || !countsAsApplied(failed, decided)
         ? null
         : stopAfter(failed);
   }
 
   /** Blames the release only if a restart has not helped. A database may fail only once. */
   private StopReason stopAfter(Failed command) {
-    String what = "the state machine failed at index " + command.index + " (" + command.reason
+    String what = "the state machine failed at index " + command.index() + " (" + command.reason()
         + "), but that command was applied before: ";
-    return command.appliedBefore || command.index == failedBefore
+    return command.appliedBefore || command.index() == failedBefore
         ? new StopReason(what + "start this server with a release that can apply it", Remedy.REPAIR)
         : new StopReason(what + "restart this server, so that it tries the command again");
   }
 
   /**
    * Replaces commands that count as failed by no-ops, which contain the reason, and adds the
-   * commands to {@code replaced}. The result ends early at a command whose outcome is in the log,
-   * but not committed yet.
+   * commands to {@code replaced}, and the outcomes of failed timers to {@code failedTimers}. The
+   * result ends early at a command whose outcome is in the log, but not committed yet.
    */
-  List<LogEntry> followOutcomes(List<LogEntry> entries, Map<Long, LogEntry> replaced) {
+  List<LogEntry> followOutcomes(
+      List<LogEntry> entries,
+      Map<Long, LogEntry> replaced,
+      Map<Long, CommandOutcome> failedTimers) {
     List<LogEntry> followed = new ArrayList<>(entries.size());
     for (LogEntry entry : entries) {
       Decided decided = state.log.outcomes().of(entry.index());
@@ -219,6 +323,11 @@ final class FailedCommandWait {
         if (!leftOut.add(decided)) {
           return followed;
         }
+        if (decided.outcome().timer() != null) {
+          failedTimers.put(entry.index(), decided.outcome());
+        }
+      }
+      if (decided != null && decided.outcome().failsCommand()) {
         Bytes reason = Bytes.utf8(decided.outcome().reason());
         followed.add(
             new LogEntry(entry.index(), entry.term(), entry.time(), EntryKind.NO_OP, reason));

@@ -44,6 +44,10 @@ final class FailedCommandsLeftOut {
     return 0;
   }
 
+  boolean contains(long command) {
+    return commands.contains(command);
+  }
+
   /**
    * Notes that the state will not contain this failed command. Returns false if a durable state
    * needs this note on disk first; the caller must then wait. After a crash, only the disk could

@@ -102,6 +102,13 @@ final class NodeState implements ElectionTimer.Server {
   final LeaderContact contact;
 
   final LastAdmission admission = new LastAdmission();
+
+  /**
+   * Last term whose leader has told this follower of a commit, while this log had an entry of that
+   * term. No earlier leader can then commit an outcome that this log lacks.
+   */
+  long settledTerm;
+
   final QuiescentFollower quiescentFollower = new QuiescentFollower(this);
 
   final RestartWait restartWait;

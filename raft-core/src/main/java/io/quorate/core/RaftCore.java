@@ -200,7 +200,7 @@ public final class RaftCore {
       case Input.MemoryLimit limit ->
         state.log.limitMemory(limit.bytes(), state.persistence.durableIndex(), settledIndex());
       case Input.ApplyFailed failed -> {
-        agreement.onFailed(failed.index(), failed.reason());
+        agreement.onFailed(failed);
         answers.reportFailure();
       }
       case Input.TimePassed _ -> onTime();
@@ -264,7 +264,7 @@ public final class RaftCore {
   }
 
   private void onPersisted(long sequence) {
-    boolean wasReported = applying.failures().durablyFailed() != null;
+    boolean wasReported = applying.failures().vote() != null;
     state.persistence.onPersisted(sequence);
     state.persistence.onDiskMoved(state.now);
     if (!wasReported) {

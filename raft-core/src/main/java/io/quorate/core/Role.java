@@ -151,10 +151,15 @@ sealed interface Role {
     /** Returns the member or former member that has sent this unapplied command, or null. */
     @Nullable
     Progress senderOf(long command) {
-      return Stream.concat(followers.stream(), removedSenders.values().stream())
+      return senders()
           .filter(follower -> follower.forwarded.contains(command))
           .findFirst()
           .orElse(null);
+    }
+
+    /** Returns the servers that may have sent commands, also those that are removed by now. */
+    Stream<Progress> senders() {
+      return Stream.concat(followers.stream(), removedSenders.values().stream());
     }
 
     /** Returns the progress of another member, or null. */

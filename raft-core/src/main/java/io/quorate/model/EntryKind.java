@@ -39,7 +39,7 @@ public enum EntryKind {
     return this == COMMAND || this == SESSION_COMMAND;
   }
 
-  /** Returns whether the core reads entries of this kind itself. It keeps them in memory. */
+  /** Returns whether {@link LogEntry#isControl} holds for all entries of this kind. */
   public boolean isControl() {
     return this == CONFIGURATION || this == OUTCOME;
   }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.model;
 
+import io.quorate.model.internal.CommandOutcome;
 import java.util.List;
 
 /**
@@ -37,6 +38,11 @@ public record LogEntry(long index, long term, long time, EntryKind kind, Bytes p
    */
   public int weight() {
     return payload.size() + 96;
+  }
+
+  /** Returns whether the core reads this entry itself. It keeps such entries in memory. */
+  public boolean isControl() {
+    return kind.isControl() || CommandOutcome.isIn(this);
   }
 
   /** Returns the {@link #weight} of several entries together. */

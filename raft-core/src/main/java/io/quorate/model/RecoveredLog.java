@@ -16,7 +16,7 @@ import java.util.Set;
  * @param termStarts first entry of each term, in order. They tell the term of every entry, without
  *     reading it.
  * @param controlEntries entries that the core reads itself, in order; see
- *     {@link EntryKind#isControl}
+ *     {@link LogEntry#isControl}
  */
 public record RecoveredLog(
     HardState hardState,
@@ -58,8 +58,8 @@ public record RecoveredLog(
     long last = snapshot.lastIncluded().index();
     Set<Long> decided = new HashSet<>();
     for (LogEntry entry : controlEntries) {
-      if (entry.kind() == EntryKind.OUTCOME) {
-        CommandOutcome outcome = CommandOutcome.fromBytes(entry.payload());
+      if (CommandOutcome.isIn(entry)) {
+        CommandOutcome outcome = CommandOutcome.of(entry);
         boolean isFirst = decided.add(outcome.index());
         if (isFirst
             && outcome.failed()

@@ -141,6 +141,7 @@ final class EffectHandler<C, R> {
         parts.admin.ended((PendingDecision) ended.request(), ended.failure());
       case Effect.CommandFailed failed ->
         applier.post(new ApplyWorker.CommandFailed(failed.index()));
+      case Effect.TryAgain again -> applier.post(new ApplyWorker.TryAgain(again));
       case Effect.SnapshotAwaited _ -> applier.post(new ApplyWorker.SnapshotAwaited());
       case Effect.SnapshotNeeded needed ->
         applier.post(new ApplierTask.SnapshotNeeded(needed.need()));

@@ -7,6 +7,7 @@ import io.quorate.model.Bytes;
 import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;
 import io.quorate.model.UnknownFormatException;
+import io.quorate.model.internal.CommandOutcome;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
@@ -47,6 +48,9 @@ public final class SessionTable {
   /** The first format, then the {@link LogRules}, the refusals, and perhaps a key table. */
   private static final byte FORMAT_WITH_RULES = 5;
 
+  /** The same with a {@link TimerPause} after the refusals, only while timers fail. */
+  private static final byte FORMAT_WITH_PAUSE = 6;
+
   private static final SessionDecision APPLY = new SessionDecision.Apply();
 
   /**
@@ -63,6 +67,9 @@ public final class SessionTable {
   private RefusedCommands refused = RefusedCommands.NONE;
   private LogRules rules = LogRules.PREVIEW_9;
   private long lastIndex;
+
+  /** Null unless the last timer has failed. */
+  private @Nullable TimerPause pause;
 
   /** Null until an entry has set the limits of the keys. */
   private @Nullable KeyTable keys;
@@ -119,7 +126,7 @@ public final class SessionTable {
    * @throws IllegalArgumentException if the entry has another kind, or is not after the last one
    */
   public boolean extend(LogEntry entry) {
-    if (LogRules.isPart(entry)) {
+    if (LogRules.isPart(entry) || CommandOutcome.isIn(entry)) {
       pass(entry);
       return true;
     }
@@ -162,6 +169,31 @@ public final class SessionTable {
   public void beginNewCluster(Bytes secret) {
     rules = rules.isCurrent() ? rules : LogRules.current(secret);
     refused = RefusedCommands.NONE;
+    pause = null;
+  }
+
+  /**
+   * Returns how many calls of timers may precede the next entry.
+   *
+   * @param outcome the outcome of that entry, or null
+   */
+  public int timerCallsBefore(LogEntry next, @Nullable CommandOutcome outcome) {
+    if (pause != null && next.time() < pause.until()) {
+      return 0;
+    }
+    return outcome == null ? CommandOutcome.ALL_CALLS : outcome.timerCalls();
+  }
+
+  /** Begins a pause if a timer before the next entry counts as failed, by this outcome or null. */
+  public void afterTimers(LogEntry next, @Nullable CommandOutcome outcome) {
+    if (outcome != null && outcome.timer() != null) {
+      pause = TimerPause.after(pause, next.time(), outcome.timer().reason());
+    }
+  }
+
+  /** Returns the pause of the timers, or null unless the last one has failed. */
+  public @Nullable TimerPause timerPause() {
+    return pause;
   }
 
   /** Returns the limits of the idempotency keys, or null if no entry has set them. */
@@ -347,6 +379,9 @@ public final class SessionTable {
     lastIndex = entry.index();
     terms = terms.pass(entry.index(), entry.term());
     rules = rules.after(entry);
+    if (pause != null && entry.time() >= pause.until()) {
+      pause = null; // The timers have run before this entry, and none has failed.
+    }
     if (keys != null) {
       keys.expire(entry.time());
     }
@@ -401,7 +436,9 @@ public final class SessionTable {
   }
 
   private byte format() {
-    if (!rules.isOfPreview9()) {
+    if (pause != null) {
+      return FORMAT_WITH_PAUSE;
+    } else if (!rules.isOfPreview9()) {
       return FORMAT_WITH_RULES;
     }
     return keys == null ? FORMAT : FORMAT_WITH_KEYS;
@@ -412,15 +449,20 @@ public final class SessionTable {
     for (Session session : sessions.values()) {
       size += session.bytes();
     }
-    size += format == FORMAT_WITH_RULES ? rules.bytes() + refused.bytes() + 1 : 0;
+    TimerPause stored = format == FORMAT_WITH_PAUSE ? pause : null;
+    size += format >= FORMAT_WITH_RULES ? rules.bytes() + refused.bytes() + 1 : 0;
+    size += stored == null ? 0 : stored.bytes();
     ByteBuffer buffer = ByteBuffer.allocate(Math.toIntExact(size));
     terms.writeTo(buffer.put(format));
     skipped.writeTo(buffer);
     buffer.putInt(sessions.size());
     sessions.values().forEach(session -> session.writeTo(buffer));
-    if (format == FORMAT_WITH_RULES) {
+    if (format >= FORMAT_WITH_RULES) {
       rules.writeTo(buffer);
       refused.writeTo(buffer);
+      if (stored != null) {
+        stored.writeTo(buffer);
+      }
       buffer.put((byte) (keys == null ? 0 : 1));
     }
     return buffer.array();
@@ -436,15 +478,16 @@ public final class SessionTable {
     SessionTable table = new SessionTable();
     try {
       byte format = buffer.get();
-      if (format < FORMAT || format > FORMAT_WITH_RULES) {
+      if (format < FORMAT || format > FORMAT_WITH_PAUSE) {
         throw UnknownFormatException.of(
-            "the session table", Byte.toUnsignedInt(format), FORMAT_WITH_RULES);
+            "the session table", Byte.toUnsignedInt(format), FORMAT_WITH_PAUSE);
       }
       table.read(buffer);
       boolean hasKeys = format == FORMAT_WITH_KEYS;
-      if (format == FORMAT_WITH_RULES) {
+      if (format >= FORMAT_WITH_RULES) {
         table.rules = LogRules.readFrom(buffer);
         table.refused = RefusedCommands.readFrom(buffer);
+        table.pause = format == FORMAT_WITH_PAUSE ? TimerPause.readFrom(buffer) : null;
         hasKeys = buffer.get() != 0;
       }
       table.keys = hasKeys ? KeyTable.readFrom(buffer) : null;

@@ -211,7 +211,7 @@ public final class LogOutline {
         term = entry.term();
         empty = false;
       }
-      if (entry.kind().isControl()) {
+      if (entry.isControl()) {
         controlEntries = with(controlEntries, log.controlEntries(), entry);
       }
     }

@@ -39,6 +39,7 @@ public enum FindingKind {
   NOT_SERVING("not-serving", NAMES_GROUP, EXPLAINS_TIMEOUTS),
   DEGRADED("degraded", ADVISORY),
   LEADER_SERVICE("leader-service", NAMES_GROUP),
+  TIMER_FAILING("timer-failing", NAMES_GROUP),
   SNAPSHOT_FAILED("snapshot-failed", NAMES_GROUP),
   UNDECIDED_COMMAND("undecided-command", GRAVE, NAMES_GROUP, EXPLAINS_TIMEOUTS),
   CLOCK("clock", ONE_REASON),

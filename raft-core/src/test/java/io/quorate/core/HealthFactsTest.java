@@ -105,8 +105,11 @@ class HealthFactsTest {
   @DisplayName(
       "a server stops if its driver reports the failure of a command that it was not applying")
   void strayFailure() {
-    for (long index : List.of(0L, 1L)) {
+    for (long index : List.of(1L, 2L)) {
       Server idle = new Server();
+      idle.receiveAppend(Server.B, 1, EntryId.NONE, 1, Server.entry(1, 1));
+      idle.settle();
+      idle.step(new Input.Applied(1));
       idle.step(new Input.ApplyFailed(index, "too hard"));
 
       assertThat(idle.stopReason()).contains("was not applying it");

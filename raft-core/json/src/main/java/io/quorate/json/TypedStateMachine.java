@@ -77,6 +77,10 @@ public final class TypedStateMachine<S> extends StateMachineHooks
   private long replayEnd;
   private boolean hasTakenBack;
   private boolean ignoresNextResult;
+  private boolean undoesNextCommand;
+
+  /** Work of the calls of the present {@link #onTime} so far. */
+  private long timerEffort;
 
   /** Creates a replica, unless the service has these faults of its types, or further ones. */
   TypedStateMachine(TypedService<S> service, List<String> faults) {
@@ -199,6 +203,16 @@ public final class TypedStateMachine<S> extends StateMachineHooks
   }
 
   @Override
+  protected boolean isTransactional() {
+    return rules == Rules.CURRENT;
+  }
+
+  @Override
+  protected void undoNextCommand() {
+    undoesNextCommand = true;
+  }
+
+  @Override
   protected void useHistory(LogHistory history) {
     events.ring.useHistory(history);
   }
@@ -248,7 +262,9 @@ public final class TypedStateMachine<S> extends StateMachineHooks
     }
     strict.beginAttempt();
     boolean needsResult = !ignoresNextResult;
+    boolean isKept = !undoesNextCommand;
     ignoresNextResult = false;
+    undoesNextCommand = false;
     TypedCommand<S, ?> command = entry.command();
     Replies replies = service.commands.repliesOf(command);
     service.commands.requireSupport(command, entry.version());
@@ -260,31 +276,64 @@ public final class TypedStateMachine<S> extends StateMachineHooks
     tracked.begin();
     try {
       reply = rules == Rules.CURRENT
-          ? applyWholly(command, context, replies, needsResult)
+          ? applyWholly(command, context, replies, needsResult, isKept)
           : applyAsPreview9(command, context, replies);
-    } catch (Exception e) { // Kotlin and Lombok also throw checked exceptions.
-      tracked.rollBack();
-      events.end(/* isKept= */ false);
+    } catch (Throwable e) {
+      if (e instanceof Exception || isTransactional()) {
+        undo(e);
+      }
       throw e;
     }
-    events.end(!isRefusal(reply));
+    events.end(isKept && !isRefusal(reply));
     check.requireReadable(state(), command, entry.version());
     return reply;
   }
 
+  /** Takes back the call that has thrown this. A state that is only half restored must stop. */
+  private void undo(Throwable failure) {
+    try {
+      tracked.rollBack();
+    } catch (Throwable e) {
+      if (e instanceof Exception && failure instanceof Exception) {
+        throw e; // Preview 10 has failed only the command.
+      }
+      throw new InternalError("the rollback has failed after " + failure, e);
+    }
+    events.end(/* isKept= */ false);
+  }
+
+  /** Fails a call whose code has caught the exception of a strict check. */
+  private void requireStrictChecks() {
+    Exception failure = strict.failure();
+    if (failure != null) {
+      throw new IllegalStateException(failure.getMessage(), failure);
+    }
+  }
+
   private Bytes applyWholly(
-      TypedCommand<S, ?> command, CommandContext context, Replies replies, boolean needsResult) {
+      TypedCommand<S, ?> command,
+      CommandContext context,
+      Replies replies,
+      boolean needsResult,
+      boolean isKept) {
     Object result;
     try {
       result = command.apply(state(), context);
     } catch (RefusedException e) {
+      requireStrictChecks();
       hasTakenBack = tracked.hasChanged();
       tracked.rollBack();
       return Replies.of(e);
     }
+    requireStrictChecks();
     tracked.close();
     Bytes reply = replies.encodeOfCommand(command, result, needsResult);
-    tracked.commit();
+    if (isKept) {
+      tracked.commit();
+    } else {
+      tracked.prepareCommit();
+      tracked.rollBack();
+    }
     return reply;
   }
 
@@ -364,21 +413,36 @@ public final class TypedStateMachine<S> extends StateMachineHooks
    */
   @Override
   public void onTime(Instant now) {
-    long effort = 0;
-    while (true) {
-      strict.beginAttempt();
-      tracked.begin();
-      service.settings.onTime.accept(state(), events.contextAt(now));
-      tracked.close();
-      boolean mayRepeat = rules == Rules.CURRENT && tracked.hasChanged();
-      effort += mayRepeat ? tracked.effort() : 0;
-      tracked.keep();
-      events.end(/* isKept= */ true);
-      Instant next = service.settings.nextDeadline.apply(state());
-      if (!mayRepeat || effort >= MAX_TIMER_EFFORT || next == null || next.isAfter(now)) {
+    for (boolean isRepeat = false; callTimer(now, isRepeat); isRepeat = true) {
+      Instant next = nextDeadline();
+      if (next == null || next.isAfter(now)) {
         return;
       }
     }
+  }
+
+  @Override
+  protected boolean callTimer(Instant now, boolean isRepeat) {
+    boolean hasChanged;
+    long effort;
+    strict.beginAttempt();
+    tracked.begin();
+    try {
+      service.settings.onTime.accept(state(), events.contextAt(now));
+      requireStrictChecks();
+      tracked.close();
+      hasChanged = rules == Rules.CURRENT && tracked.hasChanged();
+      effort = hasChanged ? tracked.effort() : 0;
+      tracked.keep();
+    } catch (Throwable e) {
+      if (isTransactional()) {
+        undo(e);
+      }
+      throw e;
+    }
+    events.end(/* isKept= */ true);
+    timerEffort = (isRepeat ? timerEffort : 0) + effort;
+    return hasChanged && timerEffort < MAX_TIMER_EFFORT;
   }
 
   @Override

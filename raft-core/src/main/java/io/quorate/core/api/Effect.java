@@ -15,6 +15,7 @@ import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.model.StateDifference;
+import io.quorate.model.internal.CommandOutcome;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -71,8 +72,14 @@ public sealed interface Effect {
    *     as failed.
    * @param weight weight of the entries together
    * @param leftOut the replaced commands by their indexes, nearly always none
+   * @param failedTimers the outcomes of the entries before which a timer counts as failed, by their
+   *     indexes
    */
-  record Apply(List<LogEntry> entries, long weight, Map<Long, LogEntry> leftOut)
+  record Apply(
+      List<LogEntry> entries,
+      long weight,
+      Map<Long, LogEntry> leftOut,
+      Map<Long, CommandOutcome> failedTimers)
       implements Effect {}
 
   /**
@@ -153,6 +160,15 @@ public sealed interface Effect {
    * @param index index of the command, as in {@link Input.ApplyFailed}
    */
   record CommandFailed(long index) implements Effect {}
+
+  /**
+   * Continue with the entry on which the state machine failed, at the call that failed.
+   *
+   * @param index index of the entry, as in {@link Input.ApplyFailed}
+   * @param outcome the committed outcome to follow, or null if there is none
+   */
+  record TryAgain(long index, Attempt attempt, @Nullable CommandOutcome outcome)
+      implements Effect {}
 
   /**
    * The state contains a command that counts as failed. Answer no reads until {@link Restore}

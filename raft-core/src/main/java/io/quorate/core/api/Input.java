@@ -8,6 +8,7 @@ import io.quorate.model.LogEntry;
 import io.quorate.model.NodeId;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.model.StateDigest;
+import io.quorate.model.internal.CommandOutcome;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -98,12 +99,19 @@ public sealed interface Input {
   record Digested(StateDigest digest) implements Input {}
 
   /**
-   * The state machine failed on a command, and has applied everything before it. It waits for
-   * {@link Effect.CommandFailed} or {@link Effect.Restore}, or the server stops.
+   * The state machine failed on a command or on a timer before an entry, and has applied everything
+   * before that. It waits for {@link Effect.CommandFailed}, {@link Effect.TryAgain} or
+   * {@link Effect.Restore}, or the server stops.
    *
-   * @param reason text of the exception
+   * @param failure the outcome for which this server votes
+   * @param next the next attempt if that might succeed, or null
    */
-  record ApplyFailed(long index, String reason) implements Input {}
+  record ApplyFailed(CommandOutcome failure, @Nullable Attempt next) implements Input {
+    /** Creates the failure of a command that no further attempt would change. */
+    public ApplyFailed(long index, String reason) {
+      this(new CommandOutcome(index, true, reason), null);
+    }
+  }
 
   /**
    * Entries that {@link Effect.LoadEntries} asked for.

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core.log;
 
-import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;
 import io.quorate.model.internal.CommandOutcome;
 import java.util.Collection;
@@ -12,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The decided outcomes of failed commands in a log, by the index of the command. If a command has
- * several outcomes, the first one counts.
+ * several outcomes, the first one counts. An entry before which a timer has failed counts as a
+ * failed command, because a state that has not followed its outcome is just as wrong.
  *
  * <p>An application that refuses commands with an exception has many of them, and the leader asks
  * for each message. So no question walks through all outcomes.
@@ -82,8 +82,8 @@ public final class FailedCommandOutcomes {
   }
 
   public void append(LogEntry entry) {
-    if (entry.kind() == EntryKind.OUTCOME) {
-      CommandOutcome outcome = CommandOutcome.fromBytes(entry.payload());
+    if (CommandOutcome.isIn(entry)) {
+      CommandOutcome outcome = CommandOutcome.of(entry);
       Decided first = byCommand.putIfAbsent(outcome.index(), new Decided(entry.index(), outcome));
       if (first == null && outcome.failed()) {
         failedByEntry.put(entry.index(), outcome.index());

@@ -46,6 +46,12 @@ public final class ForwardedCommands {
     return runs.stream().anyMatch(run -> run.first <= index && index <= run.last);
   }
 
+  /** Returns whether the follower may have acknowledged a command at this index or a later one. */
+  public boolean mayBeAcknowledgedFrom(long index) {
+    return index <= released
+        && runs.stream().anyMatch(run -> run.first <= released && index <= run.last);
+  }
+
   /** Lets the follower apply the entries up to this index before the leader does. */
   public void release(long index) {
     released = Math.max(released, index);

@@ -16,8 +16,8 @@ import java.util.List;
 
 /**
  * The body of an {@link RecordType#ENTRIES} record: consecutive entries of one term, which are read
- * one after the other. Either all of them are control entries or none, so that a server can start
- * without looking at each entry.
+ * one after the other. Either all of them are of a control kind or none, because preview 10 looks
+ * only at the first entry when it starts.
  *
  * <pre>
  *   index of the first entry (8)  number of entries (4)  term (8)  entries
@@ -126,8 +126,8 @@ public final class EntryBlock {
   }
 
   /**
-   * Returns a log with all entries of this block at its end. Looks only at control entries and at
-   * the first entry, because a log can have millions of others.
+   * Returns a log with all entries of this block at its end. Copies only the first entry of a term
+   * and those that may be control entries, because a log can have millions of others.
    *
    * @throws IllegalArgumentException if the block does not fit the log
    */
@@ -137,19 +137,29 @@ public final class EntryBlock {
           "entry " + (index + 1) + " cannot follow index " + log.lastIndex());
     }
     List<EntryId> starts = log.termStarts();
-    List<LogEntry> noted = new ArrayList<>();
-    next();
-    if (kind.isControl()) {
-      do {
-        noted.add(entry());
-      } while (next());
-    } else if (starts.isEmpty() || starts.getLast().term() != term) {
-      noted.add(new LogEntry(index, term, kind, Bytes.EMPTY));
+    boolean beginsTerm = starts.isEmpty() || starts.getLast().term() != term;
+    RecoveredLog result = log;
+    List<LogEntry> row = new ArrayList<>();
+    while (next()) {
+      if (beginsTerm || kind.isControl() || kind == EntryKind.EXTENSION) {
+        row.add(entry());
+        beginsTerm = false;
+      } else if (!row.isEmpty()) {
+        result = with(row, group, result);
+        row = new ArrayList<>();
+      }
     }
-    RecoveredLog result =
-        noted.isEmpty() ? log : LogOutline.after(log, new LogWrite(group, null, null, 0, noted));
+    return endingAt(end, row.isEmpty() ? result : with(row, group, result));
+  }
+
+  private static RecoveredLog with(List<LogEntry> row, GroupId group, RecoveredLog log) {
+    return LogOutline.after(
+        endingAt(row.getFirst().index() - 1, log), new LogWrite(group, null, null, 0, row));
+  }
+
+  private static RecoveredLog endingAt(long last, RecoveredLog log) {
     return new RecoveredLog(
-        result.hardState(), result.base(), end, result.termStarts(), result.controlEntries());
+        log.hardState(), log.base(), last, log.termStarts(), log.controlEntries());
   }
 
   /** Returns the index of the last entry in the body of a block. */

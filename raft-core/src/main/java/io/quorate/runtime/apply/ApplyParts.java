@@ -30,6 +30,7 @@ import io.quorate.runtime.worker.Workers;
 import io.quorate.session.KeyTableCapacity;
 import io.quorate.session.RefusedCommands;
 import io.quorate.session.SkippedCommands;
+import io.quorate.session.TimerPause;
 import io.quorate.text.Failures;
 import io.quorate.text.SafeLogger;
 import java.time.Duration;
@@ -148,6 +149,11 @@ public final class ApplyParts<C, R> implements AutomaticEntries.Needs {
   /** Returns the room for further idempotency keys, or null if there is plenty. */
   public @Nullable KeyTableCapacity keyCapacity() {
     return commands.keyCapacity();
+  }
+
+  /** Returns the pause of the timers, or null unless the last one has failed. */
+  public @Nullable TimerPause timerPause() {
+    return commands.timerPause();
   }
 
   /** Returns the last event that no reader could get, or null. */

@@ -78,6 +78,9 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
   /** The cluster has decided that the command failed. The applier continues after it. */
   public record CommandFailed(long index) implements ApplierTask {}
 
+  /** The applier repeats the call that has failed. */
+  public record TryAgain(Effect.TryAgain order) implements ApplierTask {}
+
   /**
    * The state contains a command that counts as failed. No task runs until a snapshot replaces the
    * state.
@@ -263,7 +266,9 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
     if (gate.isClosed()) {
       throw new ClosedException();
     } else if (task instanceof CommandFailed command) {
-      resumeAfter(command.index);
+      resume(command.index, null);
+    } else if (task instanceof TryAgain again) {
+      resume(again.order.index(), again.order);
     } else if (task instanceof Restore<?, ?> restore) {
       restoreIfUnused(restore);
     } else if (task instanceof StateFreed) {
@@ -388,12 +393,16 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
     return true;
   }
 
-  private void resumeAfter(long index) throws NodeFailure {
+  private void resume(long index, Effect.@Nullable TryAgain again) throws NodeFailure {
     Failed<C, R> command = blockedQueue.failed();
     if (command == null || command.entry().index() != index) {
       return; // In the meantime, a snapshot has replaced the state.
     }
-    entries.resumeAfter(command);
+    if (again == null) {
+      entries.resumeAfter(command);
+    } else {
+      entries.tryAgain(command, again);
+    }
     isResumed = true;
     captureAfterFailure();
   }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.apply;
 
+import io.quorate.core.api.Input;
 import io.quorate.model.LogEntry;
 import io.quorate.runtime.apply.ApplyWorker.Entries;
 import io.quorate.runtime.apply.ApplyWorker.Restore;
@@ -18,18 +19,23 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *   reason            begins when                               ends when
- *   failed command    the state machine throws                  it counts as failed, or a restore ends
+ *   failed command    the state machine throws                  the core decides, or a restore ends
  *   wrong state       an applied command counts as failed       a restore ends
  *   restore held back a read, a sync or a descriptor delays it  that restore ends
  * </pre>
  */
 final class BlockedApplyQueue<C, R> {
-  /** A command that failed, and its batch. The entries after the position wait. */
+  /** An entry whose command or timer failed, and its batch. The entries after the position wait. */
   record Failed<C, R>(
       Entries<C, R> batch,
       int position,
       @Nullable PendingProposal<C, R> proposal,
-      Exception failure) {
+      Throwable failure,
+      Input.ApplyFailed report) {
+    boolean isOfTimer() {
+      return report.failure().timer() != null;
+    }
+
     LogEntry entry() {
       return batch.committed().entries().get(position);
     }
@@ -115,7 +121,7 @@ final class BlockedApplyQueue<C, R> {
         command.failure);
   }
 
-  /** Notes that the failed command counts as failed everywhere. */
+  /** Notes that the failed command counts as failed everywhere, or gets a further attempt. */
   void onDecided() {
     failed = null;
   }

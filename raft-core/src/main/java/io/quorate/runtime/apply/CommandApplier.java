@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.apply;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.quorate.Applied;
 import io.quorate.Codec;
 import io.quorate.CommandFailedException;
@@ -11,6 +13,8 @@ import io.quorate.RaftException;
 import io.quorate.StateMachine;
 import io.quorate.StatePosition;
 import io.quorate.client.Preview10Texts;
+import io.quorate.core.api.Attempt;
+import io.quorate.core.api.Input;
 import io.quorate.core.api.StopReason.Remedy;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryId;
@@ -20,6 +24,8 @@ import io.quorate.model.LogEntry;
 import io.quorate.model.NodeId;
 import io.quorate.model.RecoveredLog;
 import io.quorate.model.SnapshotMetadata;
+import io.quorate.model.internal.CommandOutcome;
+import io.quorate.model.internal.CommandOutcome.FailedTimer;
 import io.quorate.runtime.apply.StateMachineGate.ClosedException;
 import io.quorate.runtime.context.KeySettings;
 import io.quorate.runtime.context.LoopTask;
@@ -35,10 +41,12 @@ import io.quorate.session.CachedOutcome;
 import io.quorate.session.KeyLimits;
 import io.quorate.session.KeyTableCapacity;
 import io.quorate.session.KeyedCommand;
+import io.quorate.session.LogRules;
 import io.quorate.session.RefusedCommands;
 import io.quorate.session.SessionDecision;
 import io.quorate.session.SessionTable;
 import io.quorate.session.SkippedCommands;
+import io.quorate.session.TimerPause;
 import io.quorate.spi.LogOutline;
 import io.quorate.text.FailureReason;
 import io.quorate.text.Failures;
@@ -65,6 +73,7 @@ final class CommandApplier<C, R> {
   private final AppliedVersion version;
   private final UndoneCommands undone;
   private final Timers timers;
+  private final Attempts attempts;
 
   /** Last index of the log when the node started. */
   private final long foundIndex;
@@ -87,11 +96,17 @@ final class CommandApplier<C, R> {
   /** Room for further keys after the last batch, or null if there is plenty. For any thread. */
   private volatile @Nullable KeyTableCapacity keyCapacity;
 
+  /** The pause of the timers after the last batch, or null if none fails. For any thread. */
+  private volatile @Nullable TimerPause timerPause;
+
   /** Index of the last command whose result this node has kept for its key, or 0. */
   private long lastResultIndex;
 
   /** Index of the last entry that may have changed the state. Queries on executors read it. */
   private volatile long begunIndex;
+
+  /** The last command has got past the codec. */
+  private boolean isDecoded;
 
   /** Time of the last command. Many commands have the same one. */
   private Instant time = Instant.EPOCH;
@@ -118,9 +133,11 @@ final class CommandApplier<C, R> {
     this.lastIndex = restored.start().lastApplied();
     this.lastTerm = LogOutline.termAt(found, lastIndex);
     this.undone = new UndoneCommands(application.stateMachine(), found, self);
+    undone.onRestored(lastIndex);
     this.version = restored.version();
     this.stateMachine = application.stateMachine();
     this.timers = new Timers(stateMachine, gate);
+    this.attempts = new Attempts(stateMachine);
     this.codec = application.codec();
     this.clients = application.clients();
     this.keys = application.keys();
@@ -132,6 +149,7 @@ final class CommandApplier<C, R> {
     this.hasCurrentRules = sessions.rules().isCurrent();
     this.keyLimits = sessions.keyLimits();
     this.keyCapacity = sessions.keyCapacity();
+    this.timerPause = sessions.timerPause();
     this.begunIndex = lastIndex;
   }
 
@@ -155,7 +173,9 @@ final class CommandApplier<C, R> {
     keyLimits = restored.keyLimits();
     lastIndex = snapshot.lastIncluded().index();
     lastTerm = snapshot.lastIncluded().term();
+    undone.onRestored(lastIndex);
     keyCapacity = restored.keyCapacity();
+    timerPause = restored.timerPause();
     begunIndex = lastIndex;
   }
 
@@ -191,28 +211,85 @@ final class CommandApplier<C, R> {
     }
   }
 
-  /** Lets the state machine do what is due before an entry of any kind. */
-  void runTimers(LogEntry next) throws NodeFailure {
+  /** Sets how leniently the timers and commands run that follow. */
+  void use(Attempt attempt) {
+    attempts.use(attempt);
+  }
+
+  /** Begins an entry of any kind, whose timers come next. */
+  void begin(LogEntry next) {
     begunIndex = next.index();
     StateMachineHooks.beforeEntry(stateMachine, next.index(), version.current());
+    timers.beginEntry();
+    attempts.beginEntry();
+  }
+
+  /**
+   * Lets the state machine do what is due before the entry that has begun.
+   *
+   * @param outcome the outcome of the entry, or null if it has none
+   */
+  void runTimers(LogEntry next, @Nullable CommandOutcome outcome)
+      throws CommandFailure, NodeFailure {
+    int maxCalls = sessions.timerCallsBefore(next, outcome);
     try {
-      timers.advanceTo(next.time());
+      if (attempts.isFirst()) {
+        timers.advanceTo(next.time(), maxCalls);
+      } else {
+        attempts.run(() -> {
+          timers.advanceTo(next.time(), maxCalls);
+          return null;
+        });
+      }
     } catch (ClosedException e) {
       throw e;
     } catch (Throwable e) {
-      throw timersFailed(e);
+      if (!attempts.isUndone(e)) {
+        throw timersFailed(e);
+      }
+      throw failureOfTimer(next, e);
     }
+    if (outcome != null && outcome.timer() != null) {
+      undone.onTimerLeftOut(next.index());
+      sessions.afterTimers(next, outcome);
+    }
+  }
+
+  /** An entry has only one outcome. So this tries out whether its command will fail too. */
+  private CommandFailure failureOfTimer(LogEntry next, Throwable cause) throws NodeFailure {
+    Attempt again = attempts.after(cause);
+    String ofCommand = null;
+    try {
+      if (next.kind().isCommand()) {
+        call(next, null, /* needsResult= */ false, /* isKept= */ false);
+      }
+    } catch (CommandFailure e) {
+      ofCommand = e.report().failure().reason();
+      again = again == null ? e.report().next() : again;
+    }
+    var timer = new FailedTimer(timers.calls(), Failures.describe(cause), ofCommand != null);
+    var failure = new CommandOutcome(next.index(), true, requireNonNullElse(ofCommand, ""), timer);
+    return new CommandFailure(cause, new Input.ApplyFailed(failure, again));
   }
 
   /** Makes the present state known to {@link #deadline} and {@link #keyCapacity}. */
   void publish() throws NodeFailure {
     keyCapacity = sessions.keyCapacity();
+    TimerPause pause = sessions.timerPause();
+    timerPause = pause;
+    if (pause != null) {
+      timers.publish(pause.until());
+      return;
+    }
     try {
       timers.publish();
     } catch (ClosedException _) {
       // A closed node needs no deadline, but still reports the entries that it has applied.
     } catch (Throwable e) {
-      throw timersFailed(e);
+      if (!attempts.isUndone(e)) {
+        throw timersFailed(e);
+      }
+      timers.publish(0); // The servers can vote only on an entry.
     }
   }
 
@@ -226,15 +303,29 @@ final class CommandApplier<C, R> {
         "the timers of the state machine failed after index " + lastIndex, cause);
   }
 
-  /** Applies an entry, unless it is a no-op with the reason why one of these commands failed. */
+  /**
+   * Applies an entry whose timers have run, unless its command counts as failed.
+   *
+   * @param failed the commands for which the batch has a no-op with the reason
+   * @param outcome the outcome of the entry, or null if it has none
+   */
   void applyOrLeaveOut(
-      LogEntry entry, Map<Long, LogEntry> failed, @Nullable PendingProposal<C, R> proposal)
+      LogEntry entry,
+      Map<Long, LogEntry> failed,
+      @Nullable CommandOutcome outcome,
+      @Nullable PendingProposal<C, R> proposal)
       throws CommandFailure, NodeFailure {
     LogEntry leftOut = failed.isEmpty() ? null : failed.get(entry.index());
-    if (leftOut == null) {
-      apply(entry, proposal);
-    } else {
+    if (leftOut != null) {
       leaveOut(leftOut, entry.payload().toUtf8(), proposal);
+    } else if (outcome != null && outcome.failsCommand()) {
+      leaveOut(entry, outcome.reason(), proposal);
+    } else if (LogRules.isPart(entry)) {
+      hasCurrentRules = true;
+      loop.post(new LoopTask.Wake());
+      pass(entry);
+    } else {
+      apply(entry, proposal);
     }
   }
 
@@ -263,31 +354,36 @@ final class CommandApplier<C, R> {
       }
     } else if (entry.kind() == EntryKind.EXTENSION) {
       keyLimits = sessions.keyLimits();
+      if (CommandOutcome.isIn(entry)) {
+        undone.requireFollowed(CommandOutcome.of(entry));
+      }
     } else {
       version.pass(entry);
     }
     pass(entry);
   }
 
-  /** Applies a part of the beginning of the current rules. The last one replaces the state. */
-  void applyPartOfRules(LogEntry entry, GroupId group) throws NodeFailure {
+  /**
+   * Applies a part of the beginning of the current rules. The last one replaces the state, and then
+   * goes on like any other entry. Returns whether it is the last one.
+   */
+  boolean applyPartOfRules(LogEntry entry, GroupId group) throws NodeFailure {
     sessions.pass(entry);
-    if (sessions.rules().haveJustBegun()) {
-      begunIndex = entry.index();
-      try {
-        SnapshotContent.beginRules(
-            stateMachine,
-            sessions.rules(),
-            AppliedPositions.of(group, entry.id(), version.configuration()));
-      } catch (Throwable e) {
-        throw new NodeFailure("the current rules cannot begin at index " + entry.index(), e);
-      }
-      timers.onChange();
-      runTimers(entry);
-      hasCurrentRules = true;
-      loop.post(new LoopTask.Wake());
+    if (!sessions.rules().haveJustBegun()) {
+      pass(entry);
+      return false;
     }
-    pass(entry);
+    begunIndex = entry.index();
+    try {
+      SnapshotContent.beginRules(
+          stateMachine,
+          sessions.rules(),
+          AppliedPositions.of(group, entry.id(), version.configuration()));
+    } catch (Throwable e) {
+      throw new NodeFailure("the current rules cannot begin at index " + entry.index(), e);
+    }
+    timers.onChange();
+    return true;
   }
 
   /** Answers a command that the state machine does not get. */
@@ -340,10 +436,12 @@ final class CommandApplier<C, R> {
     }
   }
 
-  private void run(LogEntry entry, @Nullable PendingProposal<C, R> proposal)
+  /** Runs a command that the sessions have allowed. */
+  void run(LogEntry entry, @Nullable PendingProposal<C, R> proposal)
       throws CommandFailure, NodeFailure {
-    C decoded = proposal == null ? null : proposal.decoded();
-    R result = run(entry, decoded, proposal != null || isResultKept(entry));
+    // An earlier attempt may have changed the caller's object.
+    C decoded = proposal == null || !attempts.isFirst() ? null : proposal.decoded();
+    R result = call(entry, decoded, proposal != null || isResultKept(entry), /* isKept= */ true);
     if (hasCurrentRules && StateMachineHooks.isRefusal(stateMachine, result)) {
       sessions.onRefused();
       refusals = sessions.refused();
@@ -356,6 +454,7 @@ final class CommandApplier<C, R> {
       }
     }
     succeed(entry, result, proposal);
+    pass(entry);
   }
 
   /** Returns whether every server keeps the result of a command, for its key or its client. */
@@ -394,28 +493,45 @@ final class CommandApplier<C, R> {
     }
   }
 
-  private R run(LogEntry entry, @Nullable C decoded, boolean needsResult)
+  private R call(LogEntry entry, @Nullable C decoded, boolean needsResult, boolean isKept)
       throws CommandFailure, NodeFailure {
     // The callback of an earlier command may have interrupted this thread. That must not affect
     // this command.
     Thread.interrupted();
     timers.onChange();
-    C command = decoded != null ? decoded : decode(entry);
     try {
-      if (entry.time() != time.toEpochMilli()) {
-        time = Instant.ofEpochMilli(entry.time());
-      }
-      if (!needsResult) {
-        StateMachineHooks.ignoreNextResult(stateMachine);
-      }
-      return stateMachine.apply(
-          new Entry<>(entry.index(), entry.term(), time, command, version.current()));
+      return attempts.isFirst()
+          ? decodeAndApply(entry, decoded, needsResult, isKept)
+          : attempts.run(() -> decodeAndApply(entry, null, needsResult, isKept));
     } catch (Throwable e) {
-      if (e instanceof Exception exception && !isFaultOfServer(exception)) {
-        throw new CommandFailure(exception);
+      // A codec reads bytes in memory, so none of its exceptions means a broken server.
+      if (e instanceof Exception exception
+          ? isDecoded && isFaultOfServer(exception)
+          : !attempts.isUndone(e)) {
+        throw brokenAt(entry, e);
       }
-      throw brokenAt(entry, e);
+      var failure = new CommandOutcome(entry.index(), true, Failures.describe(e));
+      throw new CommandFailure(e, new Input.ApplyFailed(failure, attempts.after(e)));
     }
+  }
+
+  private R decodeAndApply(
+      LogEntry entry, @Nullable C decoded, boolean needsResult, boolean isKept) {
+    isDecoded = false;
+    C command =
+        decoded != null ? decoded : codec.decode(KeyedCommand.commandIn(entry).compact());
+    isDecoded = true;
+    if (entry.time() != time.toEpochMilli()) {
+      time = Instant.ofEpochMilli(entry.time());
+    }
+    if (!needsResult) {
+      StateMachineHooks.ignoreNextResult(stateMachine);
+    }
+    if (!isKept) {
+      StateMachineHooks.undoNextCommand(stateMachine);
+    }
+    return stateMachine.apply(
+        new Entry<>(entry.index(), entry.term(), time, command, version.current()));
   }
 
   private boolean isFaultOfServer(Exception failure) {
@@ -425,17 +541,6 @@ final class CommandApplier<C, R> {
       // A server that stops has no opinion on the command, so this answer can undo nothing.
       Failures.log(LOG, "the state machine failed to judge its exception", e);
       return true;
-    }
-  }
-
-  /** Decodes a command. A codec reads bytes in memory, so no exception means a broken server. */
-  private C decode(LogEntry entry) throws CommandFailure, NodeFailure {
-    try {
-      return codec.decode(KeyedCommand.commandIn(entry).compact());
-    } catch (Exception e) {
-      throw new CommandFailure(e);
-    } catch (Throwable e) {
-      throw brokenAt(entry, e);
     }
   }
 
@@ -532,10 +637,15 @@ final class CommandApplier<C, R> {
   void leaveOut(LogEntry command, String reason, @Nullable PendingProposal<C, R> proposal)
       throws NodeFailure {
     undone.beforeLeavingOut(command.index());
-    if (!command.kind().isCommand()) {
+    SessionDecision decision = command.kind().isCommand() ? sessions.decide(command) : null;
+    if (decision == null) {
       sessions.pass(command);
-    } else if (sessions.decide(command) instanceof SessionDecision.Apply
-        && command.kind() == EntryKind.SESSION_COMMAND) {
+    } else if (!(decision instanceof SessionDecision.Apply)) {
+      // A repeat has the outcome of the first command, although it was tried out after a timer.
+      skip(command, decision, proposal);
+      passFailed(command);
+      return;
+    } else if (command.kind() == EntryKind.SESSION_COMMAND) {
       sessions.respond(command, CachedOutcome.ofFailure(reason));
     }
     if (proposal != null) {
@@ -545,7 +655,7 @@ final class CommandApplier<C, R> {
   }
 
   /** Notes that the command on which {@link #apply} has failed counts as failed everywhere. */
-  void onFailed(LogEntry command, Exception failure) throws NodeFailure {
+  void onFailed(LogEntry command, Throwable failure) throws NodeFailure {
     undone.beforeLeavingOut(command.index());
     if (command.kind() == EntryKind.SESSION_COMMAND) {
       sessions.respond(command, CachedOutcome.ofFailure(Failures.describe(failure)));
@@ -572,6 +682,11 @@ final class CommandApplier<C, R> {
   @Nullable
   KeyTableCapacity keyCapacity() {
     return keyCapacity;
+  }
+
+  @Nullable
+  TimerPause timerPause() {
+    return timerPause;
   }
 
   long appliedIndex() {

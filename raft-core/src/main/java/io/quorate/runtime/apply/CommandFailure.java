@@ -1,23 +1,33 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.apply;
 
+import io.quorate.core.api.Input;
+
 /**
- * Failure of the state machine to apply a command. The cluster decides the outcome of the command.
+ * Failure of the state machine in the command of an entry, or in a timer before it. The cluster
+ * decides the outcome.
  *
  * <p>Design: {@code docs/design/commands.md}.
  */
 final class CommandFailure extends Exception {
   private static final long serialVersionUID = 1;
 
-  private final transient Exception failure;
+  private final transient Throwable failure;
+  private final transient Input.ApplyFailed report;
 
-  CommandFailure(Exception failure) {
+  CommandFailure(Throwable failure, Input.ApplyFailed report) {
     super(null, null, false, false);
     this.failure = failure;
+    this.report = report;
   }
 
-  /** Returns the exception that the state machine or the codec has thrown. */
-  Exception failure() {
+  /** Returns what the state machine or the codec has thrown. */
+  Throwable failure() {
     return failure;
+  }
+
+  /** Returns the input for the core. */
+  Input.ApplyFailed report() {
+    return report;
   }
 }

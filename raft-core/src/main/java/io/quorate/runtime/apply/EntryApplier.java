@@ -2,8 +2,11 @@
 package io.quorate.runtime.apply;
 
 import io.quorate.CommandFailedException;
+import io.quorate.core.api.Attempt;
+import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
 import io.quorate.model.LogEntry;
+import io.quorate.model.internal.CommandOutcome;
 import io.quorate.runtime.apply.ApplyWorker.Entries;
 import io.quorate.runtime.apply.ApplyWorker.Parts;
 import io.quorate.runtime.apply.BlockedApplyQueue.Failed;
@@ -20,6 +23,7 @@ import io.quorate.runtime.worker.NodeFailure;
 import io.quorate.session.LogRules;
 import io.quorate.text.Failures;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,19 +111,31 @@ final class EntryApplier<C, R> {
       gate.guard(digests).beforeEntry(entry);
       PendingProposal<C, R> proposal = takeProposal(batch, entry.index());
       addToTransaction(entry, proposal);
-      if (LogRules.isPart(entry)) {
-        gate.guard(commands).applyPartOfRules(entry, node.core().id());
+      if (LogRules.isPart(entry)
+          && !gate.guard(commands).applyPartOfRules(entry, node.core().id())) {
         continue;
       }
-      commands.runTimers(entry);
+      commands.begin(entry);
+      Map<Long, CommandOutcome> failedTimers = batch.committed().failedTimers();
+      CommandOutcome outcome = failedTimers.isEmpty() ? null : failedTimers.get(entry.index());
       try {
-        gate.guard(commands).applyOrLeaveOut(entry, batch.committed().leftOut(), proposal);
+        applyWithTimers(batch, entry, outcome, proposal);
       } catch (CommandFailure e) {
-        awaitOutcome(new Failed<>(batch, i, proposal, e.failure()));
+        awaitOutcome(new Failed<>(batch, i, proposal, e.failure(), e.report()));
         return;
       }
     }
     onApplied(batch);
+  }
+
+  private void applyWithTimers(
+      Entries<C, R> batch,
+      LogEntry entry,
+      @Nullable CommandOutcome outcome,
+      @Nullable PendingProposal<C, R> proposal)
+      throws CommandFailure, NodeFailure {
+    commands.runTimers(entry, outcome);
+    gate.guard(commands).applyOrLeaveOut(entry, batch.committed().leftOut(), outcome, proposal);
   }
 
   /** Asks the cluster to decide the outcome of a command on which the state machine has failed. */
@@ -127,8 +143,7 @@ final class EntryApplier<C, R> {
     openEntries--;
     endTransaction();
     blockedQueue.onCommandFailed(command);
-    String reason = Failures.describe(command.failure());
-    node.core().tell(new Input.ApplyFailed(command.entry().index(), reason));
+    node.core().tell(command.report());
   }
 
   private void onApplied(Entries<C, R> batch) throws NodeFailure {
@@ -210,6 +225,28 @@ final class EntryApplier<C, R> {
               new CommandFailedException(Failures.describe(command.failure()), command.failure()));
     }
     applyFrom(command.batch(), command.position() + 1);
+    endTransaction();
+  }
+
+  /** Repeats the call that has failed, and continues from there unless that fails again. */
+  void tryAgain(Failed<C, R> failed, Effect.TryAgain order) throws NodeFailure {
+    blockedQueue.onDecided();
+    addToTransaction(failed.entry(), failed.proposal());
+    commands.use(order.attempt());
+    try {
+      if (failed.isOfTimer()) {
+        applyWithTimers(failed.batch(), failed.entry(), order.outcome(), failed.proposal());
+      } else {
+        gate.guard(commands).run(failed.entry(), failed.proposal());
+      }
+    } catch (CommandFailure e) {
+      awaitOutcome(new Failed<>(
+          failed.batch(), failed.position(), failed.proposal(), e.failure(), e.report()));
+      return;
+    } finally {
+      commands.use(Attempt.FIRST);
+    }
+    applyFrom(failed.batch(), failed.position() + 1);
     endTransaction();
   }
 

@@ -4,6 +4,8 @@ package io.quorate.runtime.apply;
 import io.quorate.DurableStateMachine;
 import io.quorate.StateMachine;
 import io.quorate.TimedStateMachine;
+import io.quorate.model.internal.CommandOutcome;
+import io.quorate.runtime.hook.StateMachineHooks;
 import io.quorate.text.LogLimit;
 import io.quorate.text.SafeLogger;
 import java.time.Instant;
@@ -44,6 +46,15 @@ public final class Timers {
   /** Time of the entry before which that call was made. */
   private long stuckAt;
 
+  /** Number of the calls before the present entry that have returned. */
+  private int calls;
+
+  /** The deadline at which the last {@code onTime} has begun. */
+  private long lastDue;
+
+  /** The last call was a part of an {@code onTime} that may go on. */
+  private boolean mayRepeat;
+
   private volatile long wanted = NONE;
 
   /** Creates the timers of a state machine that no node runs. */
@@ -66,10 +77,30 @@ public final class Timers {
    * {@code Replica.fireTimers} has a copy of this rule and its limit, which must stay the same.
    */
   public void advanceTo(long time) {
+    beginEntry();
+    advanceTo(time, CommandOutcome.ALL_CALLS);
+  }
+
+  /** Notes that no timer has run before the next entry yet. */
+  void beginEntry() {
+    calls = 0;
+    mayRepeat = false;
+  }
+
+  /** Returns the number of the calls before the present entry that have returned. */
+  public int calls() {
+    return calls;
+  }
+
+  /**
+   * Goes on until nothing is due, or until this many calls have returned. After a call has thrown,
+   * this continues exactly there.
+   */
+  public void advanceTo(long time, int maxCalls) {
     if (timed instanceof DurableStateMachine) {
       callUntilNothingIsDue(timed, time);
     } else if (timed != null) {
-      callWhileDeadlineMoves(timed, time);
+      callWhileDeadlineMoves(timed, time, maxCalls);
     }
   }
 
@@ -90,19 +121,26 @@ public final class Timers {
   }
 
   /** A further call would change the state to which an existing log leads. */
-  private void callWhileDeadlineMoves(TimedStateMachine<?, ?> machine, long time) {
-    while (ask() <= time) {
-      long due = deadline;
-      call(machine, time);
-      if (ask() <= due) {
-        onStuck(due, time);
+  private void callWhileDeadlineMoves(TimedStateMachine<?, ?> machine, long time, int maxCalls) {
+    while (calls < maxCalls && ask() <= time) {
+      if (!mayRepeat && calls > 0 && deadline <= lastDue) {
+        onStuck(lastDue, time);
         return;
       }
+      long due = mayRepeat ? lastDue : deadline;
+      call(machine, time);
+      lastDue = due;
+      calls++;
     }
   }
 
   private void call(TimedStateMachine<?, ?> machine, long time) {
-    gate.guard(machine).onTime(Instant.ofEpochMilli(time));
+    Instant now = Instant.ofEpochMilli(time);
+    if (StateMachineHooks.isTransactional(machine)) {
+      mayRepeat = StateMachineHooks.callTimer(gate.guard(machine), now, mayRepeat);
+    } else {
+      gate.guard(machine).onTime(now);
+    }
     isKnown = false;
   }
 
@@ -122,6 +160,11 @@ public final class Timers {
       long next = ask();
       wanted = next != NONE && next == stuck ? stuckAt + STUCK_MILLIS : next;
     }
+  }
+
+  /** Asks for an entry at this time, whatever the deadline is. */
+  void publish(long time) {
+    wanted = time;
   }
 
   /** Returns the time for which the state needs an entry, or {@link #NONE}. For any thread. */

@@ -4,7 +4,6 @@ package io.quorate.runtime.digest;
 import io.quorate.StateMachine;
 import io.quorate.core.api.InitialState;
 import io.quorate.core.api.StopReason.Remedy;
-import io.quorate.model.EntryKind;
 import io.quorate.model.internal.CommandOutcome;
 import io.quorate.runtime.context.ApplierTask;
 import io.quorate.runtime.context.CoreHandle;
@@ -89,9 +88,9 @@ public final class ReplayCheck {
     this.jdkBefore = stored.jdk();
     this.isStateOnDisk = start.durableState();
     this.failed = start.log().controlEntries().stream()
-        .filter(entry -> entry.kind() == EntryKind.OUTCOME)
-        .map(entry -> CommandOutcome.fromBytes(entry.payload()))
-        .filter(CommandOutcome::failed)
+        .filter(CommandOutcome::isIn)
+        .map(CommandOutcome::of)
+        .filter(CommandOutcome::failsCommand)
         .mapToLong(CommandOutcome::index)
         .toArray();
     this.isReported = reachable == 0;

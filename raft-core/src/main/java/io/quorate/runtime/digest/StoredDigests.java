@@ -4,7 +4,6 @@ package io.quorate.runtime.digest;
 import io.quorate.core.api.InitialState;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryId;
-import io.quorate.model.EntryKind;
 import io.quorate.model.GroupId;
 import io.quorate.model.LogEntry;
 import io.quorate.model.SnapshotMetadata;
@@ -113,8 +112,8 @@ public final class StoredDigests {
       leftOut.addAll(snapshot.leftOut());
     }
     for (LogEntry entry : start.log().controlEntries()) {
-      if (entry.kind() == EntryKind.OUTCOME) {
-        leftOut.remove(CommandOutcome.fromBytes(entry.payload()).index());
+      if (CommandOutcome.isIn(entry)) {
+        leftOut.remove(CommandOutcome.of(entry).index());
       }
     }
     return leftOut.isEmpty();

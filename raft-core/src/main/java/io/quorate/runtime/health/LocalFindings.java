@@ -322,6 +322,16 @@ final class LocalFindings {
             : shared);
   }
 
+  /** Returns the finding of a node whose timers pause, because one has failed for this reason. */
+  Finding timerFailing(CoreStatus status, String reason) {
+    return finding(
+        FindingKind.TIMER_FAILING,
+        status,
+        nameOf(status.self()) + " runs no timers, because one has failed: " + reason + ".",
+        "Correct the record with a command, or install a corrected release. The timer is tried"
+            + " again at least once a minute.");
+  }
+
   /** Returns the finding of a node whose readers have a gap for this event. */
   Finding lostEvent(CoreStatus status, LostEvent event) {
     return finding(

@@ -18,6 +18,7 @@ import io.quorate.runtime.rules.RulesSwitch;
 import io.quorate.runtime.rules.TimeZones;
 import io.quorate.runtime.worker.Durations;
 import io.quorate.runtime.worker.Workers;
+import io.quorate.session.TimerPause;
 import io.quorate.text.FindingKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -197,6 +198,10 @@ public final class NodeHealth {
       } else if (whyFailing != null) {
         findings.add(localFindings.snapshotFailed(status, whyFailing));
       }
+    }
+    TimerPause pause = apply.timerPause();
+    if (pause != null) {
+      findings.add(localFindings.timerFailing(status, pause.reason()));
     }
     LostEvent lost = apply.lostEvent();
     if (lost != null && workers.clockMillis() - lost.time().toEpochMilli() < LOST_EVENT_MILLIS) {

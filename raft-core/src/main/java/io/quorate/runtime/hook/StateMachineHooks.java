@@ -4,6 +4,7 @@ package io.quorate.runtime.hook;
 import io.quorate.RaftNode;
 import io.quorate.StateMachine;
 import io.quorate.model.Bytes;
+import java.time.Instant;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +69,27 @@ public abstract class StateMachineHooks extends MeasuredState {
 
   /** Says that nobody reads the result of the next command, except {@link #isRefusal}. */
   protected void ignoreNextResult() {}
+
+  /**
+   * Returns whether a command or a timer that throws leaves no trace, even after an {@code Error}.
+   * Only then are {@link #callTimer} and {@link #undoNextCommand} called.
+   */
+  protected boolean isTransactional() {
+    return false;
+  }
+
+  /**
+   * Makes one of the calls of which {@code onTime} consists. Returns whether another one follows if
+   * a deadline is still due.
+   *
+   * @param isRepeat whether the call follows such a one
+   */
+  protected boolean callTimer(Instant now, boolean isRepeat) {
+    throw new UnsupportedOperationException();
+  }
+
+  /** Says that the next command only shows whether it throws, and must leave no trace. */
+  protected void undoNextCommand() {}
 
   /** Returns whether the last command had changed the state before its refusal, for rehearsals. */
   protected boolean hasTakenBack() {
@@ -186,6 +208,21 @@ public abstract class StateMachineHooks extends MeasuredState {
     if (machine instanceof StateMachineHooks hooks) {
       hooks.ignoreNextResult();
     }
+  }
+
+  /** Calls {@link #isTransactional()} if a state machine has it. */
+  public static boolean isTransactional(Object machine) {
+    return machine instanceof StateMachineHooks hooks && hooks.isTransactional();
+  }
+
+  /** Calls {@link #callTimer(Instant, boolean)} of a transactional state machine. */
+  public static boolean callTimer(Object machine, Instant now, boolean isRepeat) {
+    return ((StateMachineHooks) machine).callTimer(now, isRepeat);
+  }
+
+  /** Calls {@link #undoNextCommand()} of a transactional state machine. */
+  public static void undoNextCommand(Object machine) {
+    ((StateMachineHooks) machine).undoNextCommand();
   }
 
   /** Calls {@link #isRefusal(Object)} if a state machine has it. */

@@ -29,6 +29,7 @@ class OwnCallersTest {
     Effect.Apply committed = new Effect.Apply(
         List.of(new LogEntry(1, 1, EntryKind.COMMAND, command)),
         0,
+        Collections.emptyNavigableMap(),
         Collections.emptyNavigableMap());
 
     assertThat(new ApplyWorker.Entries<>(committed, proposals, false).ownCallers())

@@ -76,7 +76,8 @@ class OpenProposalsTest {
   }
 
   private List<PendingProposal<String, String>> commit(LogEntry entry) {
-    return List.copyOf(open.settledBy(new Effect.Apply(List.of(entry), entry.weight(), Map.of())));
+    return List.copyOf(
+        open.settledBy(new Effect.Apply(List.of(entry), entry.weight(), Map.of(), Map.of())));
   }
 
   private static LogEntry entry(long index, long term) {

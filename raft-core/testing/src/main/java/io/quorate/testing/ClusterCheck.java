@@ -144,9 +144,8 @@ final class ClusterCheck<C, R, S extends StateMachine<C, R>> {
     }
     SortedMap<Long, Entry<C>> failed = new TreeMap<>();
     for (LogEntry control : outline.controlEntries()) {
-      CommandOutcome outcome =
-          control.kind() == EntryKind.OUTCOME ? CommandOutcome.fromBytes(control.payload()) : null;
-      if (outcome != null && outcome.failed()) {
+      CommandOutcome outcome = CommandOutcome.isIn(control) ? CommandOutcome.of(control) : null;
+      if (outcome != null && outcome.failsCommand()) {
         long index = outcome.index();
         LogEntry entry = log.entries(GroupId.FIRST, index, index, 1).get(0);
         int version = versionAt(outline, index);

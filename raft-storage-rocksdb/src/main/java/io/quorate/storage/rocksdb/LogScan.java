@@ -170,7 +170,7 @@ final class LogScan {
       if (termStarts.isEmpty() || entry.term() != last.term()) {
         termStarts.add(entry.id());
       }
-      if (entry.kind().isControl()) {
+      if (entry.isControl()) {
         controlEntries.add(entry);
       }
       last = entry.id();

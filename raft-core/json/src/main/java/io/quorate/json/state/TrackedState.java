@@ -146,6 +146,12 @@ public final class TrackedState<S> {
    *     then needs {@link #rollBack}.
    */
   public void commit() {
+    prepareCommit();
+    end();
+  }
+
+  /** Does all of {@link #commit} that can throw. The call can still be taken back. */
+  public void prepareCommit() {
     journal.close();
     Commit commit = new Commit(places, state, sharing);
     String fault = commit.fault();
@@ -153,7 +159,6 @@ public final class TrackedState<S> {
       throw new IllegalStateException("a restore would change " + fault);
     }
     commit.adopt();
-    end();
   }
 
   /** Ends a call that cannot fail: a timer, or a command under the rules of preview 9. */

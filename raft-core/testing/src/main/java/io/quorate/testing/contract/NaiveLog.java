@@ -77,7 +77,7 @@ final class NaiveLog {
         termStarts.add(entry.id());
         term = entry.term();
       }
-      if (entry.kind().isControl()) {
+      if (entry.isControl()) {
         controlEntries.add(entry);
       }
     }

@@ -42,13 +42,13 @@ final class EntryContent {
     Bytes payload = entry.payload();
     return switch (entry.kind()) {
       case CONFIGURATION -> ClusterConfiguration.fromBytes(payload).toString();
-      case OUTCOME -> describe(CommandOutcome.fromBytes(payload));
+      case OUTCOME -> describe(CommandOutcome.of(entry));
       case SESSION_COMMAND ->
         payload.size() < SessionCommand.HEADER_BYTES
             ? ofBytes(payload)
             : ofBytes(KeyedCommand.commandIn(entry));
       case COMMAND -> ofBytes(KeyedCommand.commandIn(entry));
-      case EXTENSION -> LogRules.isPart(entry) ? LogRules.describe(entry) : ofExtension(payload);
+      case EXTENSION -> ofExtension(entry);
       case OPEN_SESSION, NO_OP -> ofBytes(payload);
     };
   }
@@ -76,7 +76,13 @@ final class EntryContent {
     }
   }
 
-  private static String ofExtension(Bytes payload) {
+  private static String ofExtension(LogEntry entry) {
+    if (LogRules.isPart(entry)) {
+      return LogRules.describe(entry);
+    } else if (CommandOutcome.isIn(entry)) {
+      return describe(CommandOutcome.of(entry));
+    }
+    Bytes payload = entry.payload();
     KeyLimits limits = KeyLimits.in(payload);
     return limits == null
         ? ofBytes(payload)
@@ -84,6 +90,12 @@ final class EntryContent {
   }
 
   private static String describe(CommandOutcome outcome) {
+    CommandOutcome.FailedTimer timer = outcome.timer();
+    if (timer != null) {
+      return "call " + (timer.calls() + 1) + " of the timer before entry " + outcome.index()
+          + (timer.failsCommand() ? " and its command count" : " counts") + " as failed: "
+          + timer.reason();
+    }
     return "command " + outcome.index()
         + (outcome.failed() ? " counts as failed: " + outcome.reason() : " counts as applied");
   }

@@ -6,7 +6,6 @@ import io.quorate.cli.console.Json;
 import io.quorate.cli.console.Output;
 import io.quorate.cli.console.UsageException;
 import io.quorate.log.StoppedLog;
-import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;
 import io.quorate.model.RecoveredLog;
 import io.quorate.model.internal.CommandOutcome;
@@ -153,9 +152,9 @@ final class LogDumpCommand extends DirectoryCommand {
   private static Map<Long, String> marksOf(RecoveredLog log) {
     Map<Long, String> marks = new HashMap<>();
     for (LogEntry entry : log.controlEntries()) {
-      if (entry.kind() == EntryKind.OUTCOME) {
-        CommandOutcome outcome = CommandOutcome.fromBytes(entry.payload());
-        marks.putIfAbsent(outcome.index(), outcome.failed() ? " [failed]" : "");
+      if (CommandOutcome.isIn(entry)) {
+        CommandOutcome outcome = CommandOutcome.of(entry);
+        marks.putIfAbsent(outcome.index(), outcome.failsCommand() ? " [failed]" : "");
       }
     }
     marks.putIfAbsent(log.hardState().failedIndex(), " [failed here, undecided]");

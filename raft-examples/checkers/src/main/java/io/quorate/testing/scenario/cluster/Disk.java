@@ -147,7 +147,7 @@ public final class Disk {
       if (termStarts.isEmpty() || termStarts.getLast().term() != entry.term()) {
         termStarts.add(entry.id());
       }
-      if (entry.kind().isControl()) {
+      if (entry.isControl()) {
         controlEntries.add(entry);
       }
     }
