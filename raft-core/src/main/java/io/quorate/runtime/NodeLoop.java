@@ -74,9 +74,12 @@ final class NodeLoop<C, R> implements Workers.Handler<LoopTask> {
       for (Effect effect : driver.flush(now)) {
         effects.carryOut(effect);
       }
-      parts.leaderServices.onApplied(parts.apply.appliedIndex());
+      boolean mayServe = parts.seeds.mayServe();
+      parts.leaderServices.onApplied(parts.apply.appliedIndex(), mayServe);
       parts.changes.readNext(core, parts.apply.appliedIndex());
-      parts.leaseReads.resume(core);
+      if (mayServe) {
+        parts.leaseReads.resume(core);
+      }
       deadline = tick(now);
     }
     return Math.min(deadline, parts.memory.afterBatch(parts.apply.appliedIndex(), now));

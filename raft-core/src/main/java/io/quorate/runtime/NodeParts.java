@@ -22,6 +22,7 @@ import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.context.NodeObserver;
+import io.quorate.runtime.context.SeedVerdict;
 import io.quorate.runtime.digest.DigestParts;
 import io.quorate.runtime.digest.DigestVersion;
 import io.quorate.runtime.digest.DigestWorker;
@@ -85,6 +86,7 @@ final class NodeParts<C, R> {
   final CatchUpRead catchUp;
   final ServiceMonitor service;
   final NodeHealth health;
+  final SeedVerdict seeds;
   final RequestGate gate;
   final RequestTracker requests;
   final CoalescingPolicy coalescing;
@@ -179,7 +181,8 @@ final class NodeParts<C, R> {
     requests = new RequestTracker(callbacks, workers, timeouts);
     coalescing = new CoalescingPolicy(
         node, core, options, server.busyGroups, requests, memory, apply.linger(), apply::wake);
-    gate = new RequestGate(server.self(), core, urgent, requests);
+    seeds = new SeedVerdict(handle, start.seeds());
+    gate = new RequestGate(server.self(), core, seeds, urgent, requests);
     refused = new RefusedRequests(handle, workers, callbacks);
     proposals = ProposalRouter.of(node, callbacks, refused, memory.unwritten, urgent, random);
     CursorCheck cursors = new CursorCheck(node, callbacks, apply::termAt);
@@ -202,7 +205,8 @@ final class NodeParts<C, R> {
         catchUp,
         leaderServices::whyFailing,
         apply,
-        rules);
+        rules,
+        seeds);
     leaseReads = new LeaseReads(node.applier(), loop);
     queuedReads = new QueuedReads(node, requests, apply::whenAnswered);
     changes = new ChangeFeed(handle, server.log.loader(), cursors, apply::skipped, apply::refused);

@@ -371,6 +371,7 @@ public sealed class ServerRuntime permits SingleNodeServer {
     // Before the update, a new group would look like a stopped one, and a seed would wait for it.
     parts.log.onStarted(coreHandle.id());
     joinNetwork(coreHandle.id(), view);
+    node.parts().seeds.request(parts.resources.transport());
     parts.pings.post(
         new MemberPings.Members(coreHandle.id(), view.configuration().members()));
     groupData.ask(coreHandle.id());

@@ -14,6 +14,7 @@ import io.quorate.message.Message;
 import io.quorate.message.PreVoteResponse;
 import io.quorate.message.Propose;
 import io.quorate.message.ProposeResponse;
+import io.quorate.message.ReadIndex;
 import io.quorate.runtime.admin.PendingDecision;
 import io.quorate.runtime.admin.PendingForce;
 import io.quorate.runtime.admin.PendingReconfiguration;
@@ -43,6 +44,9 @@ final class TaskHandler<C, R> {
   private final CommandDrain drain;
   private final AutomaticEntries automaticEntries;
 
+  /** Commands and reads that wait for the first verdict on the seeds, in their order. */
+  private final List<LoopTask> early = new ArrayList<>(0);
+
   TaskHandler(
       NodeParts<C, R> parts,
       CoreDriver driver,
@@ -59,6 +63,11 @@ final class TaskHandler<C, R> {
     List<Proposal> toPropose = new ArrayList<>(tasks.size());
     List<ReadRequest> reads = new ArrayList<>();
     takeRejected(tasks);
+    if (!early.isEmpty() && !parts.seeds.isAwaited()) {
+      List<LoopTask> due = List.copyOf(early);
+      early.clear();
+      due.forEach(task -> begin(task, reads, now));
+    }
     for (LoopTask task : tasks) {
       if (task instanceof LoopTask.Step step) {
         takeInput(step.input(), now);
@@ -117,6 +126,9 @@ final class TaskHandler<C, R> {
     long weight = message.weight();
     if (weight > 0) {
       arrived.budget().giveBack(weight);
+    }
+    if (!parts.seeds.mayServe() && (message instanceof Propose || message instanceof ReadIndex)) {
+      return; // The follower may have other seeds, or an earlier release. It tries again.
     }
     if (message instanceof Propose propose) {
       toPropose.addAll(parts.proposals.ofFollowers().take(propose));
@@ -199,6 +211,11 @@ final class TaskHandler<C, R> {
    * together.
    */
   private void begin(LoopTask task, List<ReadRequest> reads, long now) {
+    if ((parts.seeds.isAwaited() || !early.isEmpty())
+        && (task instanceof PendingProposal || task instanceof PendingRead)) {
+      early.add(task);
+      return;
+    }
     if (task instanceof PendingRequest<?> request && !mayBegin(request, now)) {
       return;
     }

@@ -3,6 +3,7 @@ package io.quorate.spi;
 
 import io.quorate.message.Message;
 import io.quorate.model.Bytes;
+import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;
 import io.quorate.model.ClusterView;
 import io.quorate.model.Finding;
@@ -215,6 +216,20 @@ public interface Transport extends AutoCloseable {
    * members that do not answer at the address in the configuration, because they may have moved.
    */
   default void seeds(Map<NodeId, String> addresses) {}
+
+  /**
+   * Begins to check that no seed of a group belongs to another cluster, until {@link #forget}. The
+   * node calls this method after its first {@link #update}, and holds its requests until the first
+   * verdict. By default, nothing is checked.
+   *
+   * @param seeds the seeds as voters, with their addresses
+   * @param verdicts takes the reason why the group must refuse requests, or null if it may serve.
+   *     It does not block.
+   */
+  default void checkSeeds(
+      GroupId group, ClusterConfiguration seeds, Consumer<@Nullable String> verdicts) {
+    verdicts.accept(null);
+  }
 
   /**
    * Returns how long a seed without data listens before it forms the cluster of a group. A cluster

@@ -8,6 +8,7 @@ import io.quorate.client.UrgentCommands;
 import io.quorate.core.RaftCore;
 import io.quorate.core.api.Backlog;
 import io.quorate.model.NodeId;
+import io.quorate.runtime.context.SeedVerdict;
 import io.quorate.runtime.health.DivergenceFindings;
 import io.quorate.runtime.proposal.PendingProposal;
 import io.quorate.runtime.read.PendingRead;
@@ -19,30 +20,38 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses the requests of this server's own callers if their answers would be wrong or late: its
- * state is marked as diverged, or its backlog outlasts the request timeout. It also refuses a
- * command that needs a later version. The requests of other servers and of operators do not pass
- * here. Only the loop uses an object.
+ * state is marked as diverged, a seed belongs to another cluster, or its backlog outlasts the
+ * request timeout. It also refuses a command that needs a later version. The requests of other
+ * servers and of operators do not pass here. Only the loop uses an object.
  */
 public final class RequestGate {
   private final NodeId self;
   private final RaftCore core;
+  private final SeedVerdict seeds;
   private final UrgentCommands urgent;
   private final RequestTracker requests;
 
-  private boolean wasDiverged;
+  private boolean wasClosed;
 
-  public RequestGate(NodeId self, RaftCore core, UrgentCommands urgent, RequestTracker requests) {
+  public RequestGate(
+      NodeId self,
+      RaftCore core,
+      SeedVerdict seeds,
+      UrgentCommands urgent,
+      RequestTracker requests) {
     this.self = self;
     this.core = core;
+    this.seeds = seeds;
     this.urgent = urgent;
     this.requests = requests;
   }
 
   /** Returns the failure for a request that must not begin now, or null. */
   public @Nullable RaftException refusal(PendingRequest<?> request, long now) {
-    if (core.isDivergedAndNotChosen()) {
+    String whyClosed = whyClosed();
+    if (whyClosed != null) {
       // A watch begins with a read of its own, which passes here too.
-      return request instanceof PendingWatch ? null : ofDivergence(request);
+      return request instanceof PendingWatch ? null : failure(request, whyClosed);
     }
     if (request instanceof PendingProposal<?, ?> command) {
       RaftException early = command.earlyRefusal(core);
@@ -76,30 +85,30 @@ public final class RequestGate {
     return request instanceof PendingRead<?> read && read.needsMoreThan(core.lastApplied());
   }
 
-  /** Returns the failure of a request that a diverged state must not answer, or null. */
-  private @Nullable RaftException ofDivergence(PendingRequest<?> request) {
+  /** Returns the failure of a request that this state must not answer, or null. */
+  private static @Nullable RaftException failure(PendingRequest<?> request, String why) {
     if (request instanceof PendingProposal<?, ?> command && command.mayBeApplied()) {
-      return new OutcomeUnknownException(divergence());
+      return new OutcomeUnknownException(why);
     }
     boolean isRefused = request instanceof PendingProposal
         || request instanceof PendingWatch
         || (request instanceof PendingRead<?> read && !read.isOfOperator());
-    return isRefused ? new UnavailableException(divergence()) : null;
+    return isRefused ? new UnavailableException(why) : null;
   }
 
-  private String divergence() {
-    return DivergenceFindings.problem(self, core.verdicts().own());
+  /** Returns why the state of this server must answer nobody, or null. */
+  private @Nullable String whyClosed() {
+    return core.isDivergedAndNotChosen()
+        ? DivergenceFindings.problem(self, core.verdicts().own())
+        : seeds.objection();
   }
 
-  /**
-   * Ends the open requests as soon as the state is marked as diverged, because it would answer
-   * them.
-   */
+  /** Ends the open requests as soon as the state must answer nobody. */
   public void afterFlush() {
-    boolean isDiverged = core.isDivergedAndNotChosen();
-    if (isDiverged && !wasDiverged) {
-      requests.endEarly(this::ofDivergence);
+    String why = whyClosed();
+    if (why != null && !wasClosed) {
+      requests.endEarly(request -> failure(request, why));
     }
-    wasDiverged = isDiverged;
+    wasClosed = why != null;
   }
 }

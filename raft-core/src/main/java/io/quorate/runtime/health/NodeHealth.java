@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.health;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.quorate.Health;
 import io.quorate.core.api.Backlog;
 import io.quorate.core.api.CoreStatus;
@@ -12,6 +14,7 @@ import io.quorate.model.RaftRole;
 import io.quorate.runtime.apply.ApplyParts;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.NodeContext;
+import io.quorate.runtime.context.SeedVerdict;
 import io.quorate.runtime.hook.LostEvent;
 import io.quorate.runtime.metrics.SnapshotMeter;
 import io.quorate.runtime.rules.RulesSwitch;
@@ -59,6 +62,7 @@ public final class NodeHealth {
   private final Supplier<@Nullable String> whyServiceFails;
   private final ApplyParts<?, ?> apply;
   private final RulesSwitch rules;
+  private final SeedVerdict seeds;
 
   /** Last index of the log at the start. A long replay of these entries is no problem. */
   private final long foundIndex;
@@ -76,7 +80,9 @@ public final class NodeHealth {
       CatchUpRead catchUp,
       Supplier<@Nullable String> whyServiceFails,
       ApplyParts<?, ?> apply,
-      RulesSwitch rules) {
+      RulesSwitch rules,
+      SeedVerdict seeds) {
+    this.seeds = seeds;
     this.rules = rules;
     this.coreHandle = node.core();
     this.workers = node.workers();
@@ -248,6 +254,8 @@ public final class NodeHealth {
       return status.self() + " has stopped";
     } else if (noMember != null) {
       return noMember;
+    } else if (!seeds.mayServe()) {
+      return requireNonNullElse(seeds.objection(), status.self() + " waits for its seeds");
     } else if (status.leader() == null && !isBusyInTransfer(status)) {
       return status.self() + " waits for a leader";
     } else if (status.lostDisk()

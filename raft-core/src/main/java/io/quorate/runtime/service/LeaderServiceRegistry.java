@@ -78,9 +78,15 @@ public final class LeaderServiceRegistry implements NodeObserver {
     }
   }
 
-  /** Starts the services if the state machine has now applied enough. */
-  public void onApplied(long index) {
-    if (index >= awaited) {
+  /**
+   * Starts the services if the state machine has now applied enough, and stops them while the node
+   * must not serve.
+   */
+  public void onApplied(long index, boolean mayServe) {
+    if (!mayServe) {
+      awaited = awaited == NONE ? index : awaited;
+      runIn(0);
+    } else if (index >= awaited) {
       awaited = NONE;
       runIn(ledTerm);
     }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.quorate.message.InstallSnapshot;
 import io.quorate.message.Message;
+import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterView;
 import io.quorate.model.Finding;
 import io.quorate.model.GroupId;
@@ -31,6 +32,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -243,8 +245,33 @@ public final class NettyTransport implements Transport {
       if (current != null && !wasEmptySeed && new GroupView(group, view, false).isEmptySeed()) {
         current.onEmptySeed(group);
       }
+      askSeeds(group);
     } finally {
       lock.unlock();
+    }
+  }
+
+  @Override
+  public void checkSeeds(
+      GroupId group, ClusterConfiguration seeds, Consumer<@Nullable String> verdicts) {
+    locked(() -> {
+      clusters.others().check(group, seeds, verdicts);
+      askSeeds(group);
+      return null;
+    });
+  }
+
+  /** Begins the questions that the present view of a group needs. Called with the lock. */
+  private void askSeeds(GroupId group) {
+    GroupView own = clusters.view(group);
+    RunningTransport current = running;
+    for (NodeId seed : own == null ? List.<NodeId>of() : clusters.others().review(own)) {
+      NodeAddress at = addresses.given().get(seed);
+      if (current != null && at != null) {
+        current.ask(seed, at, group);
+      } else {
+        clusters.others().onAnswers(group, seed, List.of());
+      }
     }
   }
 

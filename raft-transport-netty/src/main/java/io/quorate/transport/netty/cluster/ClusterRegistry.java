@@ -120,6 +120,7 @@ public final class ClusterRegistry {
   /** Removes a group, and returns its view or null. */
   public synchronized @Nullable GroupView remove(GroupId group) {
     GroupView former = views.remove(group);
+    others.forget(group);
     removeFromMembers(former);
     return former;
   }

@@ -2,6 +2,7 @@
 package io.quorate.transport.netty.cluster;
 
 import com.google.protobuf.ByteString;
+import io.quorate.client.GroupIdentity;
 import io.quorate.model.ClusterNumber;
 import io.quorate.model.ClusterView;
 import io.quorate.model.ClusterView.Verdict;
@@ -19,6 +20,10 @@ public record GroupView(GroupId group, ClusterView view, boolean isAssumed) {
   /** Returns the secret of the cluster. It may be unknown. */
   public ClusterNumber cluster() {
     return view.cluster();
+  }
+
+  public GroupIdentity identity() {
+    return GroupIdentity.of(group, cluster());
   }
 
   public boolean hasSecret() {

@@ -1,24 +1,30 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.cluster;
 
+import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.Finding;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.model.internal.TwoClusters;
+import io.quorate.text.SafeLogger;
+import io.quorate.transport.netty.proto.Challenge;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The servers that count this one as a member, or the reverse, although their cluster has another
- * secret. They may have proved nothing, so they only cause a finding.
+ * The servers whose cluster has another secret. Most have proved nothing, so they only cause a
+ * finding. Only a seed that this server has dialled can stop a group; see {@link SeedCheck}.
  *
  * <p>Safe for use by any thread.
  */
 @NullMarked
 public final class OtherClusters {
+  private static final SafeLogger LOG = SafeLogger.limited(OtherClusters.class);
   private static final int MAX_SERVERS = 16;
   private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -26,6 +32,7 @@ public final class OtherClusters {
 
   private final NodeId self;
   private final Map<NodeId, Contact> contacts = new TreeMap<>();
+  private final Map<GroupId, SeedCheck> checks = new TreeMap<>();
 
   OtherClusters(NodeId self) {
     this.self = self;
@@ -51,11 +58,50 @@ public final class OtherClusters {
     }
   }
 
+  /** Begins to check the seeds of a group, with its next {@link #review}. */
+  public synchronized void check(
+      GroupId group, ClusterConfiguration seeds, Consumer<@Nullable String> verdicts) {
+    checks.put(group, new SeedCheck(seeds, verdicts));
+  }
+
+  /** Takes the view of a group, and returns the seeds that must be asked from now on. */
+  public synchronized List<NodeId> review(GroupView own) {
+    SeedCheck check = checks.get(own.group());
+    return check == null ? List.of() : check.review(own);
+  }
+
+  synchronized void forget(GroupId group) {
+    checks.remove(group);
+  }
+
+  public synchronized boolean asksSeeds(GroupId group) {
+    SeedCheck check = checks.get(group);
+    return check != null && check.applies();
+  }
+
+  /**
+   * Takes the answers from the addresses of a seed's name, or none if the seed is absent. Returns
+   * whether a conflict has begun or ended.
+   */
+  public synchronized boolean onAnswers(GroupId group, NodeId seed, List<Challenge> answers) {
+    SeedCheck check = checks.get(group);
+    if (check == null || !check.onAnswers(seed, answers)) {
+      return false;
+    }
+    if (check.conflicts.containsKey(seed)) {
+      LOG.error("{}", check.conflicts.get(seed));
+    }
+    return true;
+  }
+
+  /** Returns one finding for each server. */
   public synchronized List<Finding> findings() {
     removeSilent();
-    return contacts.entrySet().stream()
-        .map(contact -> TwoClusters.finding(self, contact.getKey(), contact.getValue().group))
-        .toList();
+    Map<NodeId, Finding> findings = new TreeMap<>();
+    checks.values().forEach(check -> check.conflicts.forEach(findings::putIfAbsent));
+    contacts.forEach((other, contact) ->
+        findings.putIfAbsent(other, TwoClusters.finding(self, other, contact.group)));
+    return List.copyOf(findings.values());
   }
 
   private void removeSilent() {

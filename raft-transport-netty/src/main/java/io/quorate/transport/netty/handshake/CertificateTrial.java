@@ -64,7 +64,7 @@ public final class CertificateTrial implements CallingEnd, Dialer.Attempt {
 
   @Override
   public Hello hello(SocketAddress own) {
-    return Handshake.trialHello(settings.clusterId(), self, target);
+    return Handshake.trialHello(settings.clusterId(), self, target, /* group= */ -1);
   }
 
   @Override

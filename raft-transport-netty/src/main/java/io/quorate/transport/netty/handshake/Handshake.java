@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.handshake;
 
+import com.google.protobuf.ByteString;
 import io.quorate.client.Preview10Texts;
 import io.quorate.model.ClusterNumber;
 import io.quorate.model.ClusterView.Verdict;
@@ -63,12 +64,15 @@ final class Handshake {
         .build();
   }
 
-  /** Returns the Hello of a {@link CertificateTrial}, about a group that cannot exist. */
-  static Hello trialHello(String clusterId, NodeId self, NodeId target) {
+  /**
+   * Returns a Hello that changes nothing on the other server. It names no secret, so a server that
+   * has only stored the group does not deny it.
+   */
+  static Hello trialHello(String clusterId, NodeId self, NodeId target, long group) {
     return hello(clusterId, Lane.LANE_BULK)
         .setNodeId(self.value())
         .setExpectedNodeId(target.value())
-        .setIntroduction(Introduction.newBuilder().setGroup(-1))
+        .setIntroduction(Introduction.newBuilder().setGroup(group))
         .build();
   }
 
@@ -95,6 +99,7 @@ final class Handshake {
     Challenge challenge = Challenge.newBuilder()
         .setNodeId(local.self().value())
         .setIntroduction(own.introductionTo(caller, ClusterSecretRequests.random()))
+        .setIdentity(ByteString.copyFrom(own.identity().bytes().toByteArray()))
         .build();
     return challenge.toBuilder()
         .setProof(ClusterProof.ofCalled(own.provable(), hello, challenge))

@@ -221,6 +221,13 @@ public final class HandshakeAcceptor extends HandshakeHandler {
     }
     LocalEnd.GroupState state = local.stateOf(new GroupId(group));
     GroupView own = state.view();
+    // An assumed view would tell SeedQuestions that a server which is starting is empty.
+    if (own != null
+        && own.isAssumed()
+        && hello.getLane() == Lane.LANE_BULK
+        && local.receiver().hasLog(own.group())) {
+      throw Handshake.groupStopped(local.self());
+    }
     if (own == null) {
       throw state.isStopped() && hello.getIntroduction().getClusterHash() == 0
           ? Handshake.groupStopped(local.self())

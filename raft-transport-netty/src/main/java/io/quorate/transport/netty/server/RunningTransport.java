@@ -19,6 +19,7 @@ import io.quorate.transport.netty.handshake.Dialer;
 import io.quorate.transport.netty.handshake.LocalEnd;
 import io.quorate.transport.netty.handshake.OwnAddress;
 import io.quorate.transport.netty.handshake.SeedCallers;
+import io.quorate.transport.netty.handshake.SeedQuestions;
 import io.quorate.transport.netty.peer.Outgoing;
 import io.quorate.transport.netty.peer.OutgoingLink;
 import io.quorate.transport.netty.peer.PeerLinks;
@@ -31,7 +32,9 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -39,6 +42,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** The threads and connections of a {@code NettyTransport} from its start until it is closed. */
 public final class RunningTransport {
@@ -56,7 +60,11 @@ public final class RunningTransport {
   public final InetSocketAddress address;
   public final InetSocketAddress clientAddress;
   private final AtomicBoolean willRequireProofs = new AtomicBoolean();
+  private final Function<Map.Entry<NodeId, NodeAddress>, SeedQuestions> newQuestions;
   private volatile boolean closed;
+
+  /** Confined to the event loop. */
+  private final Map<Map.Entry<NodeId, NodeAddress>, SeedQuestions> questions = new HashMap<>();
 
   /**
    * Listens on the addresses in the settings.
@@ -95,6 +103,7 @@ public final class RunningTransport {
         (node, at) -> new PeerLinks(
             new OutgoingLink(node, at, Lane.LANE_CONSENSUS, local, dialer),
             new OutgoingLink(node, at, Lane.LANE_BULK, local, dialer)));
+    newQuestions = seed -> new SeedQuestions(local, dialer, seed.getKey(), seed.getValue());
     certificates = new CertificateMonitor(local, dialer, tls);
     incoming = new Incoming(local, network, outgoing, tls, certificates);
     local.receiver().threadOffered(network.loop());
@@ -223,6 +232,14 @@ public final class RunningTransport {
   /** Asks the connected servers about a group that has started as a seed without data. */
   public void onEmptySeed(GroupId group) {
     network.loop().execute(() -> incoming.onEmptySeed(group));
+  }
+
+  /** Begins to ask a seed for its cluster of a group. */
+  public void ask(NodeId seed, NodeAddress at, GroupId group) {
+    network
+        .loop()
+        .execute(
+            () -> questions.computeIfAbsent(Map.entry(seed, at), newQuestions).add(group));
   }
 
   private void replaceConnections() {

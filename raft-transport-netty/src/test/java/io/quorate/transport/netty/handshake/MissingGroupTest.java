@@ -24,11 +24,15 @@ class MissingGroupTest {
   private static final long STORED = 900;
 
   private static RefusalReason refusal(long group, int clusterHash) throws IOException {
+    Hello.Builder hello = RawEnd.hello("cluster", A, B);
+    hello.getIntroductionBuilder().setGroup(group).setClusterHash(clusterHash);
+    return refusal(hello);
+  }
+
+  private static RefusalReason refusal(Hello.Builder hello) throws IOException {
     try (NettyTransport transport =
         Untimed.transport("cluster", B).listen("127.0.0.1:0").build()) {
-      transport.start(new StoredLogs(Set.of(new GroupId(STORED))));
-      Hello.Builder hello = RawEnd.hello("cluster", A, B);
-      hello.getIntroductionBuilder().setGroup(group).setClusterHash(clusterHash);
+      transport.start(new StoredLogs(Set.of(GroupId.FIRST, new GroupId(STORED))));
       try (RawEnd caller = RawEnd.connect(transport.localAddress())) {
         return RefusalFrames.reasonOf(caller.enter(hello).header(Refusal.parser()));
       }
@@ -39,6 +43,15 @@ class MissingGroupTest {
   @DisplayName("a stored group is not denied to a caller without a cluster")
   void stored() throws IOException {
     assertThat(refusal(STORED, 0)).isEqualTo(RefusalReason.NOT_SERVED);
+  }
+
+  @Test
+  @DisplayName("a seed that is starting does not answer a question about its groups as empty")
+  void starting() throws IOException {
+    for (long group : new long[] {0, STORED}) {
+      assertThat(refusal(Handshake.trialHello("cluster", A, B, group).toBuilder()))
+          .isEqualTo(RefusalReason.NOT_SERVED);
+    }
   }
 
   @Test
