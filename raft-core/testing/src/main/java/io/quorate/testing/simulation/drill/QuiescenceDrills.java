@@ -137,7 +137,7 @@ final class QuiescenceDrills<C, R, S extends StateMachine<C, R>> {
     if (world.network().noticesSent(group.id()) > notices
         && cluster.leader().node().status().lastIndex() == before.lastIndex()) {
       throw new InvariantViolation(
-          Property.RESOURCES, "a quiescent group keeps sending extension messages");
+          Property.RESOURCES, "a quiescent group keeps sending digests or consents");
     }
   }
 
