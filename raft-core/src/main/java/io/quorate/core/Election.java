@@ -282,6 +282,7 @@ final class Election {
     } else if (response.term() > state.currentTerm) {
       state.enterTerm(response.term());
       state.become(new Follower(null));
+      state.hastenAfterStart();
     } else if (state.role instanceof PreCandidate preCandidate
         // In the first attempt, the voter may only notice the loss later, and is asked again.
         && !state.timer.isFirstAttempt()) {

@@ -402,6 +402,19 @@ final class NodeState implements ElectionTimer.Server {
     ended = server.equals(role.leader()) ? server : ended;
   }
 
+  /**
+   * Brings the election of an unconfirmed follower forward, unless it has a leader or has just
+   * voted. If all servers have started, only the best log can win, and only in the highest term.
+   */
+  void hastenAfterStart() {
+    if (!restartWait.isConfirmed()
+        && role instanceof Role.Follower
+        && role.leader() == null
+        && (votedFor == null || restartWait.isInFirstTerm())) {
+      timer.hastenElection();
+    }
+  }
+
   /** Asks for a new snapshot of the state machine. A witness has none, so it asks for nothing. */
   void requestSnapshot(SnapshotNeed need) {
     if (!options.witness()) {

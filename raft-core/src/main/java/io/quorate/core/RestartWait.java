@@ -75,9 +75,9 @@ final class RestartWait {
     return rest() == 0;
   }
 
-  /** Returns whether this server is unconfirmed, and has seen no election since its start. */
-  boolean hasJustStarted() {
-    return !isConfirmed() && isInFirstTerm;
+  /** Returns whether this server is still in the term that it found on its disk. */
+  boolean isInFirstTerm() {
+    return isInFirstTerm;
   }
 
   /** Notes that this server has entered another term or fork. */

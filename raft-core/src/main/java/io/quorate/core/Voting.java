@@ -80,10 +80,8 @@ final class Voting {
     if (isBehind && !hearsOtherLeaderThan(request.from())) {
       onCandidateBehind(request.from());
     }
-    boolean isIdle = state.role.leader() == null && state.timer.timeouts() == 0;
-    if (!wouldVote(request) && isIdle && state.restartWait.hasJustStarted()) {
-      // If all servers have just started, nobody can win without this server's pre-vote.
-      state.timer.hastenElection();
+    if (!wouldVote(request)) {
+      state.hastenAfterStart();
     }
     // A granted pre-vote carries the requested term: with its own lower term, the answer would look
     // outdated. A refusal carries this server's own term, so that the other one learns it (P4).

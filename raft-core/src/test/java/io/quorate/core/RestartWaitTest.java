@@ -151,6 +151,7 @@ class RestartWaitTest {
     assertThat(server.core.role()).isEqualTo(FOLLOWER);
     assertThat(server.core.term()).isEqualTo(2);
     assertThat(server.core.status().votedFor()).isNull();
+    assertThat(server.core.electionDeadline()).as("the next attempt").isLessThan(T / 4);
   }
 
   @Test

@@ -43,6 +43,7 @@ final class StoredCluster implements AutoCloseable {
   private static final Duration LONG = Duration.ofSeconds(30);
   private static final RaftConfig CONFIG = RaftConfig.builder()
       .electionTimeout(Duration.ofMillis(500))
+      .restartWait(Duration.ZERO) // Two servers continue the cluster before the third starts.
       .requestTimeout(LONG)
       .snapshots(SnapshotPolicy.builder().trailingEntries(0).build())
       .build();
