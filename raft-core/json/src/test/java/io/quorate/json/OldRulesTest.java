@@ -4,6 +4,7 @@ package io.quorate.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.runtime.hook.Rules;
+import io.quorate.runtime.hook.StateMachineHooks;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -91,6 +92,17 @@ class OldRulesTest {
   void aResultArrivesWithLesserChanges() {
     assertThat(replica.apply(new Send(false))).isEqualTo("{\"to\":\"ann\"}");
     assertThat(replica.apply(new Deliver(false))).contains("[\"b\",\"a\"]");
+  }
+
+  @Test
+  void anExceptionStopsTheServerOnlyInAReplayThatHasSavedNothing() {
+    StateMachineHooks.useReplayEnd(replica.machine, 1);
+    for (long index : new long[] {1, 2}) {
+      StateMachineHooks.beforeEntry(replica.machine, index, 1);
+      assertThat(replica.after(1).outcomeOf(new Renumber(true))).startsWith("failed");
+      assertThat(replica.machine.isFaultOfServer(new IllegalStateException()))
+          .isEqualTo(index == 1);
+    }
   }
 
   @Test

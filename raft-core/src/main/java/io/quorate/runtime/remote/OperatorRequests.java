@@ -33,7 +33,6 @@ import io.quorate.model.Bytes;
 import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
 import io.quorate.model.SnapshotMetadata;
-import io.quorate.runtime.rules.RulesSwitch;
 import io.quorate.spi.ClientRole;
 import io.quorate.text.FailureReason;
 import java.time.Duration;
@@ -139,13 +138,20 @@ record OperatorRequests(ServedNode<?, ?> served) {
           .thenApply(leader -> answer(Bytes.utf8(leader.value())));
     }
     if (operation instanceof FinishUpgrade) {
-      var status = node.status();
-      boolean isWitness = status.configuration().member(status.self()).isWitness();
-      return isWitness || served.hasOldRules().getAsBoolean()
-          ? CompletableFuture.failedFuture(new MembershipChangeException(RulesSwitch.AUTOMATIC))
-          : CompletableFuture.completedFuture(answer(Bytes.EMPTY));
+      return tellWhetherFinished();
     }
     throw new IllegalArgumentException("only servers may announce something");
+  }
+
+  /** Answers the CLI of preview 10, which asks to finish the upgrade from preview 9. */
+  private CompletableFuture<ClientResponse> tellWhetherFinished() {
+    var status = served.core().status();
+    boolean isWitness = status.configuration().member(status.self()).isWitness();
+    return isWitness || served.hasOldRules().getAsBoolean()
+        ? CompletableFuture.failedFuture(new MembershipChangeException(
+            "this server runs a release whose leaders finish the upgrade by themselves."
+                + " See \"quorate status\", or ask a server of preview 10"))
+        : CompletableFuture.completedFuture(answer(Bytes.EMPTY));
   }
 
   private static <C, R> CompletableFuture<ClientResponse> useLocks(

@@ -23,10 +23,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Design: {@code docs/design/commands.md}.
  */
 public final class RulesSwitch {
-  /** The answer to preview 10's request to finish the upgrade, unless that is known to be done. */
-  public static final String AUTOMATIC = "this server runs a release whose leaders finish the"
-      + " upgrade by themselves. See \"quorate status\", or ask a server of preview 10";
-
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
   private static final long MIN_BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long MAX_BACKOFF_NANOS = TimeUnit.MINUTES.toNanos(10);
