@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Exits with 0 if nothing failed, with 1 if something failed, and with 2 if the arguments are
  * wrong.
  */
-public final class SimulationMain {
+final class SimulationMain {
   private static final int MAX_SHRINKING_RUNS = 2000;
 
   /** Runs for each processor that may begin before a long one ends, so that none is idle. */

@@ -57,7 +57,7 @@ class NamesTest {
   void keepsTheTestTools() throws IOException {
     String code = code(TESTING);
     Set<String> facts = new TreeSet<>();
-    find("public final class (\\w+Main)\\b", code).forEach(name -> facts.add("program " + name));
+    find("final class (\\w+Main)\\b", code).forEach(name -> facts.add("program " + name));
     find("\"(--[a-z][a-z-]*)\"", code).forEach(flag -> facts.add("flag " + flag));
     find("\\.get(?:Long|Integer|Boolean|Property)\\(\\s*\"([^\"]+)\"", code)
         .forEach(name -> facts.add("system property " + name));
