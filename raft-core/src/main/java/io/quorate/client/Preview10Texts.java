@@ -15,6 +15,7 @@ public final class Preview10Texts {
   public static final String UNKNOWN_NAME = "the servers have no ";
   public static final String RESPONSE_TOO_LARGE = "a response of ";
   public static final String OTHER_CLUSTER = " belongs to another cluster";
+  public static final String CERTIFICATE = "the certificate";
   public static final String START_SERVER = "Start it, or check its network.";
   public static final String CHECK_SERVER = "Check its process, its disk and its network.";
   public static final String AFTER_LINK_REASON = ").";

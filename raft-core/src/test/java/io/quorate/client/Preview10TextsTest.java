@@ -31,6 +31,7 @@ class Preview10TextsTest {
             "the servers have no ",
             "a response of ",
             " belongs to another cluster",
+            "the certificate",
             "Start it, or check its network.",
             "Check its process, its disk and its network.",
             ").",

@@ -4,6 +4,7 @@ package io.quorate.transport.netty.tls;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.Attribute;
 import io.netty.util.AttributeKey;
+import io.quorate.client.Preview10Texts;
 import io.quorate.spi.ClientRole;
 import io.quorate.transport.netty.RefusalReason;
 import io.quorate.transport.netty.connection.Connection;
@@ -35,7 +36,7 @@ public final class PeerCertificate {
     if (names != null && !names.includeClient()) {
       throw new RefusedException(
           RefusalReason.UNTRUSTED,
-          "the certificate is for " + names + ", and clients need quorate:client or"
+          Preview10Texts.CERTIFICATE + " is for " + names + ", and clients need quorate:client or"
               + " quorate:operator");
     }
   }
@@ -50,12 +51,13 @@ public final class PeerCertificate {
     CertificateNames names = namesOf(connection);
     if (names != null && !names.includeNode(node)) {
       throw new RefusedException(
-          RefusalReason.UNTRUSTED, "the certificate is for " + names + ", not for node " + node);
+          RefusalReason.UNTRUSTED,
+          Preview10Texts.CERTIFICATE + " is for " + names + ", not for node " + node);
     }
     if (names != null && !mayHaveAllRoles(connection)) {
       throw new RefusedException(
           RefusalReason.UNTRUSTED,
-          "the certificate of node " + node + " comes from an authority for clients");
+          Preview10Texts.CERTIFICATE + " of node " + node + " comes from an authority for clients");
     }
   }
 
