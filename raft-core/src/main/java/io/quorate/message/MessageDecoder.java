@@ -185,8 +185,8 @@ public class MessageDecoder {
       // The core reads these payloads as soon as the entries are in its log.
       if (entry.kind() == EntryKind.CONFIGURATION) {
         ClusterConfiguration.fromBytes(entry.payload());
-      } else if (entry.kind() == EntryKind.OUTCOME) {
-        CommandOutcome.fromBytes(entry.payload());
+      } else if (CommandOutcome.isIn(entry)) {
+        CommandOutcome.of(entry);
       }
       return entry;
     });

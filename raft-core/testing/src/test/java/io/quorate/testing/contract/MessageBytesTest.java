@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.quorate.message.AdminResponse;
 import io.quorate.message.AppendEntries;
+import io.quorate.message.CopiedEntries;
 import io.quorate.message.CoreMessage.WakeUp;
 import io.quorate.message.InstallSnapshot;
 import io.quorate.message.Message;
@@ -30,6 +31,7 @@ import io.quorate.model.NodeId;
 import io.quorate.model.SnapshotMetadata;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -125,6 +127,11 @@ class MessageBytesTest {
       List<LogEntry> entries = List.of(new LogEntry(1, 1, kind, Bytes.EMPTY));
       invalid.add(new AppendEntries(log, A, B, 1, 1, EntryId.NONE, entries, 0, 0));
     }
+    // The outcome of a timer with a negative number of calls.
+    Bytes ofTimer =
+        Bytes.wrap(ByteBuffer.allocate(21).putInt(3).putLong(1).putInt(-1).array());
+    invalid.add(new CopiedEntries(
+        log, A, B, 1, EntryId.NONE, List.of(new LogEntry(1, 1, EntryKind.EXTENSION, ofTimer))));
     for (Message message : invalid) {
       for (Bytes bytes : List.of(MessageEncoder.encode(message), Preview10.encode(message))) {
         assertThatIllegalArgumentException().isThrownBy(() -> MessageCodec.decode(bytes));

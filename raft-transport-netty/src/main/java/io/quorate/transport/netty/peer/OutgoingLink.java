@@ -308,11 +308,11 @@ public final class OutgoingLink {
   private void disconnect(String why) {
     waiting.clear();
     attempt = null;
-    leave(why, /* handsOver= */ false);
+    leave(why, /* handsOver= */ false, /* isRenewal= */ false);
   }
 
   /** Ends the connection, the timers and the attempt at the announced address. */
-  private void leave(String why, boolean handsOver) {
+  private void leave(String why, boolean handsOver, boolean isRenewal) {
     List.of(retry, nextAddress, headStart).forEach(LinkTimer::cancel);
     fallback = null;
     Connected former = connected;
@@ -324,7 +324,7 @@ public final class OutgoingLink {
       } else {
         former.writer.connection().close(why);
       }
-      local.events().disconnected(target, lane, why, why.equals(ProofRenewal.SECRET_IS_KNOWN));
+      local.events().disconnected(target, lane, why, isRenewal);
     }
   }
 
@@ -345,11 +345,10 @@ public final class OutgoingLink {
     if (done == attempt || addresses.isListed(done.address)) {
       attempt = null;
     }
-    String renewal =
-        connected != null && connected.renewal.isDue() ? ProofRenewal.SECRET_IS_KNOWN : "no pong";
-    leave(
-        isConnectedBeside(done.address) ? "the node has moved to " + done.address : renewal,
-        done.handsOver());
+    boolean hasMoved = isConnectedBeside(done.address);
+    boolean isRenewal = !hasMoved && connected != null && connected.renewal.isDue();
+    String why = isRenewal ? ProofRenewal.SECRET_IS_KNOWN : "no pong";
+    leave(hasMoved ? "the node has moved to " + done.address : why, done.handsOver(), isRenewal);
     backoff.reset();
     addresses.onConnected(done.address, connection);
     shares(done.caller.own().group());
