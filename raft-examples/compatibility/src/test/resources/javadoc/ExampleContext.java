@@ -83,7 +83,7 @@ abstract class ExampleContext {
 }
 
 abstract class ForRaftNode extends ExampleContext {
-  long next;
+  String cursor;
   Jobs jobs;
   SearchIndex searchIndex;
 

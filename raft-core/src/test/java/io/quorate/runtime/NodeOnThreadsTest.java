@@ -8,7 +8,6 @@ import io.quorate.Entry;
 import io.quorate.RaftConfig;
 import io.quorate.RaftListener;
 import io.quorate.RaftNode;
-import io.quorate.ReadConsistency;
 import io.quorate.StateMachine;
 import io.quorate.fixtures.FaultyStorage;
 import io.quorate.memory.MemorySnapshotStore;
@@ -26,6 +25,7 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -108,8 +108,9 @@ class NodeOnThreadsTest {
     };
     List<CompletableFuture<Thread>> callbacks = new ArrayList<>();
     for (int i = 0; i < 2; i++) {
-      callbacks.add(
-          node.read(Thread::currentThread, ReadConsistency.atLeast(1000)).exceptionally(hangOnce));
+      callbacks.add(node.<Thread>readWhen(Optional::empty, Duration.ofMinutes(1))
+          .thenApply(Optional::orElseThrow)
+          .exceptionally(hangOnce));
     }
 
     node.close();

@@ -126,16 +126,10 @@ final class ContentionRun implements SimulatedNetwork.Observer {
   }
 
   private void largeCommand() {
-
-    boolean isWatch = random.nextInt(4) == 0;
-    if (!plan.entrance().isRemote()) {
-      CompletableFuture<?> _ = isWatch
-          ? node(0).readWhen(Optional::empty, TIMEOUT)
-          : node(0).changes(Integer.MAX_VALUE, TIMEOUT);
-    } else if (isWatch) {
+    if (plan.entrance().isRemote()) {
       client.watchInVain(TIMEOUT);
     } else {
-      client.readChangesInVain(TIMEOUT);
+      CompletableFuture<?> _ = node(0).readWhen(Optional::empty, TIMEOUT);
     }
     begin();
     Bytes large = GrayServer.command(1024 * plan.amount(), 0);

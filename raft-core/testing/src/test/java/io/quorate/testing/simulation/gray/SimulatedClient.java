@@ -97,15 +97,6 @@ final class SimulatedClient {
         response -> {});
   }
 
-  /** Leaves a read of the change feed on the server that waits for most of this time. */
-  void readChangesInVain(Duration wait) {
-    ask(
-        new ClientRequest.ReadChanges(Integer.MAX_VALUE),
-        Fields.NONE,
-        wait.toNanos(),
-        response -> {});
-  }
-
   /** Sends a request. The handler gets null if the connection is broken. */
   private void ask(
       ClientRequest.Action action,
