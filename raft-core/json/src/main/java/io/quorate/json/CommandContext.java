@@ -13,6 +13,9 @@ public final class CommandContext {
   private final int version;
   private final @Nullable Emitter events;
 
+  /** Whether the call has refused or failed. The emitter's lock guards it. */
+  boolean isTakenBack;
+
   CommandContext(long index, Instant time, int version, @Nullable Emitter events) {
     this.events = events;
     this.index = index;
@@ -47,12 +50,12 @@ public final class CommandContext {
    * now, and nothing if the command refuses or throws.
    *
    * <p>This method never throws. An event that {@link TypedService#withEvents} has not declared,
-   * that JSON cannot carry, or that needs a later version is a gap for all readers, and causes the
-   * finding {@code event-lost}.
+   * that JSON cannot carry, that needs a later version, or that another thread emits after the
+   * command has returned is a gap for all readers, and causes the finding {@code event-lost}.
    */
   public void emit(Object event) {
     if (events != null) {
-      events.emit(event, time);
+      events.emit(event, this);
     }
   }
 }

@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Encodes the events of one state machine for its ring. Nothing here throws, because an event must
  * not change the outcome of a command: the servers of an earlier release would not emit it.
+ *
+ * <p>A command may hand its context to other threads, so the events of a call are added under a
+ * lock.
  */
 final class Emitter {
   final EventRing ring = new EventRing();
@@ -25,6 +28,14 @@ final class Emitter {
 
   /** The cluster's version at the entry that is being applied. */
   private int version = 1;
+
+  /** The context of the call that runs, and its thread. */
+  private @Nullable CommandContext running;
+
+  private @Nullable Thread thread;
+
+  /** Whether an event has come after its call, and the ring does not show that gap yet. */
+  private volatile boolean hasLateEvent;
 
   /** Why the call that runs has lost an event. */
   private @Nullable LostEvent pending;
@@ -41,14 +52,37 @@ final class Emitter {
   void beforeEntry(long index, int version) {
     ring.moveTo(index);
     this.version = version;
+    if (hasLateEvent) {
+      hasLateEvent = false;
+      ring.addGap();
+      ring.end(/* isKept= */ true);
+    }
   }
 
   /** Returns the context of a command or a timer of the present entry. */
   CommandContext contextAt(Instant time) {
-    return new CommandContext(ring.index(), time, version, this);
+    // Another thread gets the context only from this one, and then sees both fields.
+    thread = Thread.currentThread();
+    running = new CommandContext(ring.index(), time, version, this);
+    return running;
   }
 
-  void emit(@Nullable Object event, Instant time) {
+  @SuppressWarnings("ReferenceEquality")
+  synchronized void emit(@Nullable Object event, CommandContext context) {
+    if (context != running && Thread.currentThread() != thread) {
+      if (!context.isTakenBack) {
+        LostEvent late = new LostEvent(
+            context.index(),
+            context.time(),
+            "it was emitted after its command had returned. Emit it before that, on the thread"
+                + " that calls the command.");
+        lost = late;
+        hasLateEvent = true;
+        FormatLog.onLostEvent(late);
+      }
+      return;
+    }
+    Instant time = context.time();
     try {
       ring.add(encode(event));
     } catch (RuntimeException | StackOverflowError e) {
@@ -72,7 +106,12 @@ final class Emitter {
   }
 
   /** Ends a call. Its events stay exactly if its changes do. */
-  void end(boolean isKept) {
+  synchronized void end(boolean isKept) {
+    if (running != null) {
+      running.isTakenBack = !isKept;
+    }
+    running = null;
+    thread = null;
     ring.end(isKept);
     if (pending != null && isKept) {
       lost = pending;
