@@ -11,7 +11,7 @@ package io.quorate.json;
  *
  * <p>In a {@link TypedService}, each further place gets a copy of a shared value, or with
  * {@link #ALLOW} of any shared object. Other sharing fails its command, so all servers need the
- * same choice.
+ * same choice. A command also fails if it changes one of those copies.
  */
 public enum JsonSharing {
   /** The snapshot fails. */

@@ -18,7 +18,8 @@ public interface TypedCommand<S, R extends @Nullable Object> {
    * <p>The call is a transaction: if it throws, it has no effect. A {@link RefusedException}
    * reaches the caller. Any other exception is a bug, on which the servers vote, and the caller
    * gets a {@link io.quorate.CommandFailedException}. So it does if the command stores what a
-   * restore would change, or if JSON cannot carry its result.
+   * restore would change, if it changes a part of a record that lies in two places, or if JSON
+   * cannot carry its result.
    *
    * <p>Afterwards, the state has tracked copies of the collections that the command has stored, and
    * a copy of a record in each further place. So keep no reference to them outside the state.

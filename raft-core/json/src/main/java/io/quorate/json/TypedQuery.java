@@ -14,8 +14,8 @@ public interface TypedQuery<S, R extends @Nullable Object> {
    * Reads the state on one server, on the thread that applies commands. The method may throw a
    * {@link RefusedException}.
    *
-   * <p>Its writes to stored collections and to the state's own stored fields are taken back, and
-   * those to {@code transient} fields stay. It must not assign a stored field of a nested object.
+   * <p>If it may have changed anything stored, all its writes are taken back. Otherwise those to
+   * {@code transient} fields stay, so that it can fill a cache.
    *
    * @return the result, which is encoded at once. So it may be a part of the state.
    */

@@ -106,8 +106,8 @@ public final class TypedStateMachine<S> extends StateMachineHooks
       throw ServiceFormat.refusal(problems);
     }
     empty = stored.write(first);
-    tracked =
-        new TrackedState<>(service.state, service.settings.sharing, service.settings.setup, twin);
+    tracked = new TrackedState<>(
+        service.state, service.settings.sharing, service.settings.setup, twin, strict);
     readers =
         new StateReaders<>(tracked, service.state, stored.snapshots, size -> size.reportFor(this));
     if (!load(stored.read(empty, rules))) {
@@ -322,7 +322,7 @@ public final class TypedStateMachine<S> extends StateMachineHooks
     } catch (RefusedException e) {
       requireStrictChecks();
       hasTakenBack = tracked.hasChanged();
-      tracked.rollBack();
+      tracked.refuse();
       return Replies.of(e);
     }
     requireStrictChecks();
@@ -462,7 +462,7 @@ public final class TypedStateMachine<S> extends StateMachineHooks
 
   @Override
   public void restore(InputStream in) throws IOException {
-    replace(stored.restore(in, rules, _ -> tracked.drop()));
+    readers.restore(in, json -> replace(stored.restore(json, rules, _ -> tracked.drop())));
   }
 
   @Override

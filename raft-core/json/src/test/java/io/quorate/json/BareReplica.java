@@ -5,6 +5,7 @@ import io.quorate.Entry;
 import io.quorate.StateMachine;
 import io.quorate.runtime.hook.Rules;
 import io.quorate.runtime.hook.StateMachineHooks;
+import io.quorate.runtime.hook.StrictChecks;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -16,6 +17,7 @@ final class BareReplica<S> {
 
   final TypedService<S> service;
   final TypedStateMachine<S> machine;
+  final StrictChecks strict;
   private long index;
   private Instant time = START;
 
@@ -26,7 +28,14 @@ final class BareReplica<S> {
   BareReplica(TypedService<S> service, Rules rules) {
     this.service = service;
     machine = service.newStateMachine();
+    strict = StateMachineHooks.strictChecks(machine);
     StateMachineHooks.useRules(machine, rules);
+  }
+
+  /** Runs all further calls as a replay does. */
+  BareReplica<S> withoutStrictChecks() {
+    strict.setOn(false);
+    return this;
   }
 
   /** Moves on to the next entry, and fires the timers that are due before it. */
@@ -51,8 +60,9 @@ final class BareReplica<S> {
   String outcomeOf(TypedCommand<S, ?> command) {
     try {
       return apply(command);
-    } catch (RuntimeException e) {
-      boolean isVerdict = String.valueOf(e.getMessage()).contains(" would change ");
+    } catch (RuntimeException | StackOverflowError e) {
+      boolean isVerdict =
+          String.valueOf(e.getMessage()).contains(" would change ") || strict.failure() != null;
       return "failed: " + (isVerdict ? e.getMessage() : e.getClass());
     }
   }

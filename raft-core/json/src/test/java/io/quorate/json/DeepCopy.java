@@ -13,6 +13,7 @@ import java.util.Deque;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.LinkedList;
@@ -32,9 +33,21 @@ import java.util.stream.Stream;
 /** The twin of a restore under the current rules, in plain Java. */
 @SuppressWarnings({"JavaUtilDate", "JdkObsolete", "unchecked", "UnnecessaryStringBuilder"})
 final class DeepCopy {
-  private DeepCopy() {}
+  /** The copies of the records so far, or null if each place gets its own. */
+  private final Map<Object, Object> records;
 
-  static Object of(Object value) {
+  DeepCopy(boolean keepsSharing) {
+    records = keepsSharing ? new IdentityHashMap<>() : null;
+  }
+
+  Object of(Object value) {
+    if (records != null && value instanceof Record && !records.containsKey(value)) {
+      records.put(value, copyOf(value));
+    }
+    return records != null && value instanceof Record ? records.get(value) : copyOf(value);
+  }
+
+  private Object copyOf(Object value) {
     if (value instanceof Map<?, ?> map) {
       Map<Object, Object> copy = (Map<Object, Object>) emptyLike(map);
       inOrder(map.keySet(), map).forEach(key -> copy.put(key, of(map.get(key))));
@@ -44,13 +57,15 @@ final class DeepCopy {
       inOrder(all, all).forEach(element -> copy.add(of(element)));
       return copy;
     } else if (value instanceof Optional<?> optional) {
-      return optional.map(DeepCopy::of);
+      return optional.map(this::of);
     } else if (value instanceof Object[] array) {
       Object[] copy = array.clone();
       Arrays.setAll(copy, i -> of(array[i]));
       return copy;
     } else if (value instanceof long[] numbers) {
       return numbers.clone();
+    } else if (value instanceof byte[] bytes) {
+      return bytes.clone();
     } else if (value instanceof Date date) {
       return date.clone();
     } else if (value instanceof AtomicLong counter) {
@@ -87,7 +102,7 @@ final class DeepCopy {
         : container instanceof Vector ? new Vector<>() : new ArrayList<>();
   }
 
-  private static Object ofFields(Object value) {
+  private Object ofFields(Object value) {
     List<Field> fields = Stream.of(value.getClass().getDeclaredFields())
         .filter(field -> (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
         .toList();

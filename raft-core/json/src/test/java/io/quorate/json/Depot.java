@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Date;
@@ -105,6 +106,7 @@ final class Depot {
   StringBuilder text = new StringBuilder();
   long[] numbers = new long[3];
   Limits[] slots = new Limits[2];
+  Yard yard = new Yard();
 
   /** The accounts by their balance. */
   transient TreeMap<Long, TreeSet<Account>> byCents = new TreeMap<>();
@@ -119,7 +121,13 @@ final class Depot {
   enum Ending {
     NORMAL,
     REFUSAL,
-    EXCEPTION
+    EXCEPTION,
+    ERROR,
+
+    /**
+     * It returns after a step that may be a mistake, or that sets an alarm whose timer may fail.
+     */
+    RISK
   }
 
   record Run(long seed, Ending ending) implements Command<String> {
@@ -128,10 +136,17 @@ final class Depot {
       return new Run(random.nextLong(), Ending.values()[Math.max(0, random.nextInt(6) - 3)]);
     }
 
+    /** Returns a program that may also end with an error or a risk. */
+    static Run drawAny(RandomGenerator random) {
+      int ending = Math.clamp(random.nextInt(10) - 4, 0, Ending.RISK.ordinal());
+      return new Run(random.nextLong(), Ending.values()[ending]);
+    }
+
     @Override
     public String apply(Depot depot, CommandContext context) {
       Random random = new Random(seed);
       StringBuilder seen = new StringBuilder();
+      depot.yard.newIds.clear();
       for (int left = 1 + random.nextInt(6); left > 0; left--) {
         seen.append(depot.step(random, context.time())).append(';');
       }
@@ -139,6 +154,15 @@ final class Depot {
         case NORMAL -> seen.toString();
         case REFUSAL -> throw new RefusedException(seen.toString());
         case EXCEPTION -> throw new IllegalStateException(seen.toString());
+        case ERROR -> throw new StackOverflowError();
+        case RISK -> {
+          if (random.nextInt(12) == 0) {
+            depot.alarms.put(context.time().plusMillis(40), -1 - random.nextInt(4));
+          } else {
+            depot.yard.risk(random);
+          }
+          yield seen.toString();
+        }
       };
     }
   }
@@ -155,6 +179,9 @@ final class Depot {
         depot.heap.poll();
         depot.note = Optional.of(List.of("asked"));
         depot.counter.incrementAndGet();
+        Arrays.sort(depot.numbers);
+        depot.byName.values().forEach(account -> account.limits.since.setTime(++account.cents));
+        depot.yard.risk(new Random(all.length()));
       }
       return all;
     }
@@ -163,6 +190,7 @@ final class Depot {
   void index() {
     byName = new HashMap<>(accounts);
     accounts.values().forEach(this::addToIndex);
+    yard.index();
   }
 
   private void addToIndex(Account account) {
@@ -180,6 +208,31 @@ final class Depot {
   void ring(Instant now) {
     int id = alarms.pollFirstEntry().getValue();
     orders.put(id, new Order(id, List.of("late"), new HashMap<>(Map.of("q", 1, "b", 2))));
+    switch (id) {
+      case -1 -> throw new RefusedException("a bad record");
+      case -2 -> throw new StackOverflowError();
+      case -3 -> Arrays.fill(slots, new Limits());
+      case -4 -> urgent.values().forEach(order -> order.items.add("overdue"));
+      default -> {}
+    }
+  }
+
+  /** Returns whether a restore would keep these plain objects as they are. */
+  @SuppressWarnings("ReferenceEquality")
+  boolean isRestorable() {
+    return (slots[0] == null || slots[0] != slots[1]) && yard.isRestorable();
+  }
+
+  /** Returns the records that lie in several places. */
+  @SuppressWarnings("ReferenceEquality")
+  List<Object> shared() {
+    List<Object> all = Stream.of(
+            orders.values(), urgent.values(), history, yard.postings.values(), yard.filed.values())
+        .<Object>flatMap(Collection::stream)
+        .toList();
+    return all.stream()
+        .filter(one -> all.stream().filter(other -> other == one).count() > 1)
+        .toList();
   }
 
   private Object step(Random random, Instant now) {
@@ -191,8 +244,12 @@ final class Depot {
       case 1 -> byName.get(name);
       default -> byCents.isEmpty() ? null : byCents.lastEntry().getValue().first();
     };
-    int kind = random.nextInt(31);
-    if (kind < 10) {
+    int kind = random.nextInt(50);
+    if (kind > 32) {
+      return yard.step(random);
+    } else if (kind > 30) {
+      return alarms.values().removeIf(alarm -> alarm < 0);
+    } else if (kind < 10) {
       return account == null ? open(name) : change(account, kind, name, id);
     }
     return kind < 18 ? changeOrders(kind, name, id) : changeOthers(kind, name, id, now);
@@ -307,6 +364,7 @@ final class Depot {
             text,
             Arrays.toString(numbers),
             Stream.of(slots).map(each -> each == null ? -1 : each.most).toList(),
+            yard,
             byCents,
             new TreeMap<>(byName))
         .toString();

@@ -4,12 +4,10 @@ package io.quorate.json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.quorate.StateMachine;
 import io.quorate.fixtures.Await;
 import io.quorate.runtime.hook.FrozenDigest;
-import io.quorate.runtime.hook.Rules;
 import io.quorate.runtime.hook.StateMachineHooks;
 import io.quorate.runtime.hook.StateReleasedException;
 import java.io.IOException;
@@ -26,7 +24,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -36,10 +33,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class FrozenStateTest {
   private static final int SEEDS = Boolean.getBoolean("quorate.thorough") ? 100 : 3;
 
-  static Stream<Arguments> runs() {
-    return IntStream.range(0, SEEDS)
-        .boxed()
-        .flatMap(seed -> Stream.of(Rules.values()).map(rules -> arguments(seed, rules)));
+  static IntStream seeds() {
+    return IntStream.range(0, SEEDS);
   }
 
   private static void run(BareReplica<Depot> replica, Random random, int calls) {
@@ -52,19 +47,16 @@ class FrozenStateTest {
   }
 
   /** Freezes a state, and returns the comparison with what it is now. */
-  private static Callable<Object> freeze(BareReplica<Depot> replica, Rules rules)
-      throws IOException {
+  private static Callable<Object> freeze(BareReplica<Depot> replica) throws IOException {
     long expected = replica.machine.digest();
     FrozenDigest digest = StateMachineHooks.digestLater(replica.machine);
-    // The rules of preview 9 let these programs share what no snapshot accepts.
-    String json = rules == Rules.CURRENT
-        ? textOf(replica.service.state.write(replica.machine.state()))
-        : null;
-    StateMachine.Capture capture = rules == Rules.CURRENT ? replica.machine.snapshot() : null;
+    String json = textOf(BareReplica.bytesOf(replica.machine.snapshot()));
+    assertThat(json.replaceAll("\"@twins:[^\"]*\":null,", ""))
+        .isEqualTo(textOf(replica.service.state.write(replica.machine.state())));
+    StateMachine.Capture capture = replica.machine.snapshot();
     return () -> {
       assertThat(digest.getAsLong()).isEqualTo(expected);
-      return assertThat(capture == null ? null : textOf(BareReplica.bytesOf(capture)))
-          .isEqualTo(json);
+      return assertThat(textOf(BareReplica.bytesOf(capture))).isEqualTo(json);
     };
   }
 
@@ -77,13 +69,13 @@ class FrozenStateTest {
   }
 
   @ParameterizedTest
-  @MethodSource("runs")
-  void laterCallsChangeNoFrozenState(int seed, Rules rules) throws Exception {
+  @MethodSource("seeds")
+  void laterCallsChangeNoFrozenState(int seed) throws Exception {
     Random random = new Random(seed);
-    var replica = new BareReplica<>(Depot.SERVICE, rules);
+    var replica = new BareReplica<>(Depot.SERVICE);
     List<Callable<Object>> open = new ArrayList<>();
     for (int round = 0; round < 60; round++) {
-      open.add(freeze(replica, rules));
+      open.add(freeze(replica));
       run(replica, random, random.nextInt(12));
       while (!open.isEmpty() && random.nextInt(open.size() + 1) > 0) {
         open.remove(random.nextInt(open.size())).call();
@@ -93,18 +85,18 @@ class FrozenStateTest {
 
   @Tag("slow")
   @ParameterizedTest
-  @MethodSource("runs")
-  void anotherThreadSeesNoHalfWrittenObject(int seed, Rules rules) throws Exception {
+  @MethodSource("seeds")
+  void anotherThreadSeesNoHalfWrittenObject(int seed) throws Exception {
     Random random = new Random(seed);
-    var replica = new BareReplica<>(Depot.SERVICE, rules);
+    var replica = new BareReplica<>(Depot.SERVICE);
     for (int round = 0; round < 40; round++) {
-      var reading = new FutureTask<>(freeze(replica, rules));
+      var reading = new FutureTask<>(freeze(replica));
       new Thread(reading).start();
       while (!reading.isDone()) {
         run(replica, random, 1);
       }
       reading.get();
-      replica = round % 4 == 3 ? new BareReplica<>(Depot.SERVICE, rules) : replica;
+      replica = round % 4 == 3 ? new BareReplica<>(Depot.SERVICE) : replica;
     }
   }
 

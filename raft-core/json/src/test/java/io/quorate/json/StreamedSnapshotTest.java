@@ -136,12 +136,10 @@ class StreamedSnapshotTest {
     }
   }
 
-  /** No commit sees this write, and the digest cannot tell it from an {@code Integer}. */
-  record Scribble(int page) implements Question {
+  record Count() implements Question {
     @Override
     public Integer answer(Archive archive) {
-      archive.pages.get(page).any = 5L;
-      return page;
+      return archive.pages.size();
     }
   }
 
@@ -172,7 +170,8 @@ class StreamedSnapshotTest {
   @ValueSource(ints = {0, SIZE / 2, SIZE - 1})
   void aValueThatComesBackChangedFailsTheSnapshotInAnyPiece(int page) {
     replica.apply(new Make(Change.PAGES));
-    replica.ask(new Scribble(page));
+    // No commit sees this write, and the digest cannot tell it from an Integer.
+    replica.machine.state().pages.get(page).any = 5L;
     assertThatThrownBy(() -> BareReplica.bytesOf(replica.machine.snapshot()))
         .hasMessageContaining(
             "state.pages[*].any: a java.lang.Long comes back as a java.lang.Integer");
@@ -182,7 +181,7 @@ class StreamedSnapshotTest {
   void whatATimerHasSharedFailsTheSnapshotUntilItIsGone() throws IOException {
     replica.apply(new Make(Change.PAGES));
     replica.apply(new Make(Change.SET_ALARM));
-    replica.after(1);
+    replica.withoutStrictChecks().after(1);
     assertThatThrownBy(() -> BareReplica.bytesOf(replica.machine.snapshot()))
         .hasMessageContaining("also occurs in Archive.pages");
 

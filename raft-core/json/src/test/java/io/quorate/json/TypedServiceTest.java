@@ -247,13 +247,12 @@ class TypedServiceTest {
   }
 
   @Test
-  void aQueryThatAssignsANestedFieldFailsTheTestUnasked() {
-    assertThatThrownBy(() -> run((cluster, jobs) -> {
-          jobs.call(new AddRing()).join();
-          jobs.query(new Visit()).join();
-        }))
-        .isInstanceOf(AssertionError.class)
-        .hasMessageContaining("Visit changes an object in the state although it is a query");
+  void aQueryThatAssignsANestedFieldIsTakenBack() {
+    run((cluster, jobs) -> {
+      jobs.call(new AddRing()).join();
+      assertThat(jobs.query(new Visit()).join()).isEqualTo(1);
+      assertThat(jobs.query(new Visit()).join()).isEqualTo(1);
+    });
   }
 
   @Test

@@ -2,6 +2,7 @@
 package io.quorate.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.runtime.hook.Rules;
 import java.time.Instant;
@@ -124,13 +125,18 @@ class TypedTimerTest {
   }
 
   @Test
-  void whatATimerStoresIsConvertedAndNeverFailsIt() {
+  void whatATimerStoresFailsItOnlyByAStrictCheck() {
     var replica = holding(3, Rules.CURRENT, (holds, now) -> {
       holds.ended = Set.of("q", "b", "aa");
       holds.sorted = new TreeSet<>(Comparator.reverseOrder());
       holds.due.clear();
     });
-    replica.machine.onTime(DEADLINE);
+    assertThatThrownBy(() -> replica.machine.onTime(DEADLINE))
+        .hasMessageContainingAll("Holds.sorted", "Use the natural order")
+        .isSameAs(replica.strict.failure());
+    assertThat(replica.ask(new Open())).isEqualTo("3");
+
+    replica.withoutStrictChecks().machine.onTime(DEADLINE);
     assertThat(replica.machine.state().ended)
         .isInstanceOf(LinkedHashSet.class)
         .containsExactly("aa", "b", "q");

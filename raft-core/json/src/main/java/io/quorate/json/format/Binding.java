@@ -208,7 +208,7 @@ public final class Binding {
    * Returns true only if the creator does neither. No verdict may depend on this, because a server
    * may be unable to read class files.
    */
-  boolean onlyAssigns() {
+  public boolean onlyAssigns() {
     return onlyAssigns;
   }
 

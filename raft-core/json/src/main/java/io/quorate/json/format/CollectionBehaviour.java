@@ -204,7 +204,7 @@ public record CollectionBehaviour(
     return JdkValues.isOfJdk(type)
         && !Serializable.class.isAssignableFrom(type)
         && !isUnmodifiable(type)
-        && (type.isMemberClass() || Store.isOwn(type));
+        && (type.isMemberClass() || Store.isOwnView(type));
   }
 
   private static Order orderOf(Object value) {

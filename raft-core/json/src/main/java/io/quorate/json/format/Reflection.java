@@ -56,7 +56,7 @@ public final class Reflection {
   }
 
   /** Returns whether a class or a supertype has an annotation, also inside other annotations. */
-  static boolean hasAnnotation(Class<?> type, Class<? extends Annotation> wanted) {
+  public static boolean hasAnnotation(Class<?> type, Class<? extends Annotation> wanted) {
     return hasAnnotation(type, wanted, new HashSet<>());
   }
 

@@ -6,6 +6,7 @@ import io.quorate.runtime.hook.Rules;
 import io.quorate.runtime.worker.LargeStack;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.function.UnaryOperator;
 
 /**
  * The snapshots of a frozen state. Each is restored while it passes to the file, and must have the
@@ -31,13 +32,17 @@ public final class StreamedSnapshots<S> {
     return needsWholeCopy;
   }
 
-  /** Returns the capture of a frozen state, which it closes. */
-  public StateMachine.Capture capture(FrozenState<S> frozen) {
+  /**
+   * Returns the capture of a frozen state, which it closes.
+   *
+   * @param filter returns the stream for the JSON, given that of the snapshot
+   */
+  public StateMachine.Capture capture(FrozenState<S> frozen, UnaryOperator<OutputStream> filter) {
     return new StateMachine.Capture() {
       @Override
       public void writeTo(OutputStream out) throws IOException {
         try (frozen) {
-          write(frozen, out);
+          write(frozen, filter.apply(out));
         }
       }
 

@@ -25,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +58,9 @@ final class Adoption {
 
   /** Gets each collection in a transient field, with its replacement. It may refuse that. */
   BiPredicate<Object, Object> onTransientField = (plain, tracked) -> true;
+
+  /** The values that have got a copy in a further place. */
+  final List<Twins.Copy> copies = new ArrayList<>(0);
 
   /** Whether a part of a stored object has been replaced. */
   boolean hasConvertedStored;
@@ -100,7 +104,20 @@ final class Adoption {
     }
     boolean needsCopy = references != null && converts(place) && references.needsCopy(value);
     Object result = needsCopy && journal.isOld(value) ? value : adoptOnce(place, value, depth);
-    return needsCopy ? copy(place, result, depth) : result;
+    if (needsCopy) {
+      Object copy = copy(place, result, depth);
+      copies.add(new Twins.Copy(place, result, copy));
+      return copy;
+    } else if (!place.isStored()) {
+      Form owner = journal.formOf(Store.of(result));
+      places.hasIndexes |= owner == null || owner.place.isStored();
+    }
+    return result;
+  }
+
+  /** Shows each object that has been replaced, with its replacement. */
+  void forEachAdopted(BiConsumer<Object, Object> action) {
+    adopted.forEach(action);
   }
 
   /** Works like {@link #adopt} for the key of a map, or the element of a set. */
@@ -179,6 +196,9 @@ final class Adoption {
         && before != null
         && before.place.isLike(form.place)
         && (store.depth == depth + 1 || !form.place.isRecursive());
+    if (before != null) {
+      journal.beforeMove(store);
+    }
     if (isSettled) {
       store.setOwner(form);
     } else {
@@ -284,11 +304,6 @@ final class Adoption {
   private Object ofParts(Form form, Object value, int depth) {
     Shape shape = form.shape;
     noteIfContainer(form.place, value);
-    if (form.place.isStored()
-        && shape.isMutable
-        && (value instanceof Collection || value instanceof Map)) {
-      form.place.onUntracked();
-    }
     if (value instanceof Tracked
         || (shape.contents != null
             && (form.isWrapper

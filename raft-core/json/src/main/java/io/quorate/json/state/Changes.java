@@ -32,6 +32,10 @@ final class Changes {
       return new Addition(holder, position, other, value, depth);
     }
 
+    Addition with(Object other) {
+      return new Addition(holder, position, place, other, depth);
+    }
+
     /** Returns whether the holder may hash the value. */
     boolean isKey() {
       return position instanceof Store.Added added
@@ -40,11 +44,11 @@ final class Changes {
     }
   }
 
-  /** A value that has left a stored place. */
-  record Removal(Place place, Object value) {}
+  /** A value with a stored place that it has, or has left. */
+  record Placed(Place place, Object value) {}
 
   final List<Addition> additions = new ArrayList<>();
-  final List<Removal> removals = new ArrayList<>();
+  final List<Placed> removals = new ArrayList<>();
 
   /** The changed objects that have a creator or a format of their own, or only a content. */
   final List<Journal.Saved> changedWhole = new ArrayList<>();
@@ -155,7 +159,7 @@ final class Changes {
 
   private void remove(Place place, @Nullable Object value) {
     if (value != null && place.isStored() && !place.isImmutable) {
-      removals.add(new Removal(place, value));
+      removals.add(new Placed(place, value));
     }
   }
 }

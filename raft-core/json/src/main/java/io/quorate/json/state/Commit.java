@@ -5,7 +5,9 @@ import static java.util.Objects.requireNonNull;
 
 import io.quorate.json.JsonSharing;
 import io.quorate.json.store.Store;
+import java.util.ArrayList;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -15,12 +17,25 @@ final class Commit {
   private final Journal journal;
   private final Changes changes;
   private final CommitCheck check;
+  private final StrictCheck strict;
+  private final Object state;
+
+  /** Null if the state has never had a twin. */
+  private final @Nullable TwinChanges twins;
+
+  /** The additions with the values that they have in the end, if {@link Parents} needs them. */
+  private final List<Changes.Addition> adopted = new ArrayList<>(0);
+
+  private @Nullable Adoption adoption;
 
   Commit(Places places, Object state, JsonSharing sharing) {
     this.places = places;
     journal = places.journal;
+    this.state = state;
+    twins = journal.twins.hasAny() ? new TwinChanges(journal) : null;
     changes = new Changes(journal);
     check = new CommitCheck(places, changes, state, sharing);
+    strict = new StrictCheck(places, changes, check.references, state, sharing);
   }
 
   /**
@@ -28,17 +43,30 @@ final class Commit {
    */
   @Nullable
   String fault() {
-    return changes.hasStoredChange ? check.fault() : null;
+    String fault = changes.hasStoredChange ? check.fault() : null;
+    if (twins != null) {
+      twins.findGone(changes);
+    }
+    return fault;
   }
 
-  /** Converts the new values. */
+  /**
+   * Returns what plain Java objects would have done otherwise, or null. Call it after the above.
+   */
+  @Nullable
+  String strictFault() {
+    String fault = twins == null ? null : twins.fault(places.root, state);
+    return fault != null ? fault : strict.fault();
+  }
+
+  /** Converts the new values. The call can still be taken back. */
   void adopt() {
     if (!changes.additions.isEmpty()) {
       Pins pins = new Pins(places, journal::isOld);
       if (places.hasTransients()) {
         changes.additions.forEach(each -> pins.scan(each.place(), each.value(), 0));
       }
-      Adoption adoption = new Adoption(places, pins, check.references);
+      adoption = new Adoption(places, pins, check.references);
       adopt(adoption, /* areStored= */ true);
       adopt(adoption, /* areStored= */ false);
       adoption.finish();
@@ -47,6 +75,37 @@ final class Commit {
       Form form = requireNonNull(journal.formOf(Store.of(table)));
       Contents.refill(table, Contents.elementsOf(Adoption.sorted(form, table)));
     }
+  }
+
+  /** Updates what the strict checks of later calls need. No rollback takes that back. */
+  void keep() {
+    keepParents();
+    if (twins != null) {
+      twins.keep();
+    }
+    if (adoption != null && !adoption.copies.isEmpty()) {
+      journal.twins.add(adoption.copies);
+    }
+    if (adoption != null && journal.twins.hasAny()) {
+      adoption.forEachAdopted(journal.twins::onReplaced);
+    }
+  }
+
+  private void keepParents() {
+    Parents parents = journal.parents;
+    if (parents == null) {
+      return;
+    }
+    journal.parents = null; // If an error ends this method, the next command walks the state.
+    changes.removals.forEach(each -> parents.remove(each.value()));
+    for (Changes.Addition each : adopted) {
+      Form holder = each.holder() instanceof Journal.Saved saved
+          ? saved.form()
+          : requireNonNull(journal.formOf((Store) each.holder()));
+      Object value = requireNonNull(each.value());
+      parents.add(each.container(), holder, each.place(), value, check.references::isOld, 0);
+    }
+    journal.parents = parents;
   }
 
   @SuppressWarnings("ReferenceEquality")
@@ -60,6 +119,9 @@ final class Commit {
       Object value = each.isKey()
           ? adoption.adoptKey(each.place(), each.value(), depth)
           : adoption.adopt(each.place(), each.value(), depth);
+      if (areStored && value != null && journal.parents != null) {
+        adopted.add(each.with(value));
+      }
       if (value == null || value == each.value()) {
         continue;
       }

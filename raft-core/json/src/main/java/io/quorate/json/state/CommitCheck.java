@@ -55,11 +55,7 @@ final class CommitCheck {
     if (journal.hasDoubt() && changes.additions.stream().anyMatch(this::isAmbiguous)) {
       takeCensus();
     }
-    for (Changes.Addition each : changes.additions) {
-      if (each.value() != null && each.place().isStored()) {
-        references.add(each.place(), each.value());
-      }
-    }
+    references.addAll(changes);
     if (references.hasRepeats()) {
       countRemovals();
     }
@@ -211,7 +207,8 @@ final class CommitCheck {
     return form != null && form.hasMutableParts() ? faultOfEnclosing(saved.object(), form) : null;
   }
 
-  private @Nullable String faultOfEnclosing(Object value, Form form) {
+  @Nullable
+  String faultOfEnclosing(Object value, Form form) {
     boolean isSure = (!form.hasCreator || exactness.isKeptByCreator(form.layout(), value))
         && (!form.hasOwnFormat || !changes.hasCoveredChange || hasExactExcerpt(value, form));
     return isSure ? null : faultOf(form.place, value, JsonSharing.ALLOW);
@@ -261,12 +258,15 @@ final class CommitCheck {
     }
     for (Journal.ExposedKey each : keys) {
       if (!each.store().fits(each.key(), each.index()) && !references.isGone(each.store())) {
-        return requireNonNull(journal.formOf(each.store())).place.name + ": an element or a key has"
-            + " changed, so that it is out of order or equal to another one. Remove it, change it,"
-            + " and add it again.";
+        return faultOfKey(requireNonNull(journal.formOf(each.store())));
       }
     }
     return null;
+  }
+
+  static String faultOfKey(Form holder) {
+    return holder.place.name + ": an element or a key has changed, so that it is out of place or"
+        + " equal to another one. Remove it, change it, and add it again.";
   }
 
   private boolean mayHaveChanged(Object key) {

@@ -15,7 +15,10 @@ import java.io.IOException;
 import java.lang.reflect.Field;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.ConcurrentModificationException;
 import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -42,15 +45,25 @@ final class Form implements Owner {
   /** Number of levels that such an object adds to the JSON. */
   final int levels;
 
+  /** Whether the JSON of such an object has each stored field, and nothing else. */
+  final boolean isFieldwise;
+
   /** Whether a restore passes fields to a constructor, which may change or reject them. */
   final boolean hasCreator;
 
   /** Whether a serializer or an annotation decides the JSON of all fields, or of some. */
   final boolean hasOwnFormat;
 
+  /** Whether these objects are stored sets, maps or heaps whose keys can change. */
+  final boolean hasMutableKeys;
+
+  /** Whether a constructor with code of its own gets parts that can change. The root has none. */
+  final boolean checksParts;
+
   private final Place[] fields;
   private final @Nullable Layout layout;
 
+  @SuppressWarnings("ReferenceEquality")
   Form(Place place, Object sample) {
     this.place = place;
     type = sample.getClass();
@@ -70,13 +83,16 @@ final class Form implements Owner {
       keys = places.transients;
       values = places.transients;
       levels = 0;
+      isFieldwise = false;
       hasCreator = false;
       hasOwnFormat = false;
+      hasMutableKeys = false;
+      checksParts = false;
       return;
     }
     Binding binding =
         layout.kind == Layout.Kind.OBJECT && !layout.fields.isEmpty() ? bindingOf(layout) : null;
-    boolean isFieldwise = binding != null && binding.isFieldwise();
+    isFieldwise = binding != null && binding.isFieldwise();
     for (Layout.Part part : layout.fields) {
       int index = Arrays.asList(shape.fields).indexOf(part.field());
       if (index >= 0 && !part.isBackReference()) {
@@ -95,6 +111,12 @@ final class Form implements Owner {
     boolean isChecked = place.role == Place.Role.CHECKED;
     hasCreator = isChecked && binding != null && isFieldwise && binding.hasCreator();
     hasOwnFormat = isChecked && Stream.of(fields).anyMatch(each -> each.role == Place.Role.COVERED);
+    hasMutableKeys = !keys.isImmutable
+        && (sample instanceof Set || sample instanceof Map || sample instanceof PriorityQueue);
+    checksParts = hasCreator
+        && place != places.root
+        && !requireNonNull(binding).onlyAssigns()
+        && hasMutableParts();
   }
 
   private static @Nullable Binding bindingOf(Layout layout) {
@@ -141,6 +163,17 @@ final class Form implements Owner {
     return requireNonNull(shape.contents).width() == 2 && (part - fields.length) % 2 == 0
         ? keys
         : values;
+  }
+
+  /** Returns whether these objects are unmodifiable collections of immutable elements. */
+  boolean isConstant() {
+    return shape.contents != null && !shape.isMutable && keys.isImmutable && values.isImmutable;
+  }
+
+  /** Returns whether a place is that of mutable keys in these objects. */
+  @SuppressWarnings("ReferenceEquality")
+  boolean isKey(Place part) {
+    return hasMutableKeys && part == keys;
   }
 
   boolean hasFieldsLike(Form other) {
@@ -204,13 +237,32 @@ final class Form implements Owner {
   @Override
   public void onStored(Object value) {
     if (!(keys.isImmutable && values.isImmutable) && !Shape.of(value).isValue) {
-      place.places.journal.onStored(value);
+      place.places.journal.onStored(place, value);
     }
   }
 
   @Override
+  public void onTwinUsed(Store store) {
+    place.places.journal.onTwinUsed(store);
+  }
+
+  @Override
+  public void onIndexed(Store store) {
+    if (!keys.isImmutable) {
+      place.places.journal.onIndexed(store);
+    }
+  }
+
+  @Override
+  public ConcurrentModificationException onChangedDuringLoop() {
+    return place.isStored()
+        ? place.places.journal.onChangedDuringLoop(place)
+        : new ConcurrentModificationException();
+  }
+
+  @Override
   public Object handOutValue(Store store, @Nullable Object key, Object value) {
-    if (!values.isImmutable && place.places.journal.saves(values)) {
+    if (!values.isImmutable && place.places.journal.isSaving()) {
       place.places.journal.onHandedOut(store, values, key, value, Journal.NO_KEY);
     }
     return value;
@@ -218,7 +270,7 @@ final class Form implements Owner {
 
   @Override
   public Object handOutKey(Store store, Object key, int index) {
-    if (!keys.isImmutable && place.places.journal.saves(keys)) {
+    if (!keys.isImmutable && place.places.journal.isSaving()) {
       place.places.journal.onHandedOut(store, keys, key, key, index);
     }
     return key;

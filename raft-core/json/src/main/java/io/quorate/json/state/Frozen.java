@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,18 +33,39 @@ final class Frozen<S> implements FrozenState<S> {
   /** The parts of an object that is newer than this state. */
   static final Object[] NEW = {};
 
+  /** One part of the kept versions. Its user locks it. */
+  private static final class Shard {
+    /** Null once the state has been released. */
+    private @Nullable WeakIdentityMap<Object> versions = new WeakIdentityMap<>();
+
+    /** Returns the version of an object, or null if it has not changed. */
+    @Nullable
+    Object get(Object value) {
+      if (versions == null) {
+        throw new StateReleasedException();
+      }
+      return versions.get(value);
+    }
+
+    void keep(Object value, Supplier<Object> version) {
+      if (versions != null && versions.get(value) == null) {
+        versions.put(value, version.get());
+      }
+    }
+  }
+
   private final Places places;
-  private final KeptVersions[] kept = new KeptVersions[SHARDS];
+  private final Shard[] kept = new Shard[SHARDS];
   private volatile @Nullable S root;
   private volatile @Nullable Thread reader;
 
   Frozen(Places places, S root) {
     this.places = places;
     this.root = root;
-    Arrays.setAll(kept, _ -> new KeptVersions());
+    Arrays.setAll(kept, _ -> new Shard());
   }
 
-  private KeptVersions shardOf(Object value) {
+  private Shard shardOf(Object value) {
     // The table itself uses the lowest bits.
     return kept[
         (System.identityHashCode(value) * 0x9e3779b9) >>> Integer.numberOfLeadingZeros(SHARDS - 1)];
@@ -51,21 +73,17 @@ final class Frozen<S> implements FrozenState<S> {
 
   /** Keeps the parts of an object, unless it has earlier ones. */
   void keep(Object value, @Nullable Object[] parts) {
-    KeptVersions shard = shardOf(value);
+    Shard shard = shardOf(value);
     synchronized (shard) {
-      if (shard.lacks(value)) {
-        shard.put(value, parts);
-      }
+      shard.keep(value, () -> parts);
     }
   }
 
   /** Keeps the content of a store, unless it has an earlier one. */
   void keep(Store store) {
-    KeptVersions shard = shardOf(store);
+    Shard shard = shardOf(store);
     synchronized (shard) {
-      if (shard.lacks(store)) {
-        shard.put(store, store.fork(Owner.NONE));
-      }
+      shard.keep(store, () -> store.fork(Owner.NONE));
     }
   }
 
@@ -75,16 +93,27 @@ final class Frozen<S> implements FrozenState<S> {
     if (!shape.mayChange()) {
       return shape.read(value);
     }
-    KeptVersions shard = shardOf(value);
+    Shard shard = shardOf(value);
     synchronized (shard) {
       Object parts = shard.get(value);
       return parts != null ? (Object[]) parts : shape.read(value);
     }
   }
 
+  /** Returns the group that a twin has had. */
+  Twins.@Nullable Group groupOf(Twins.@Nullable Twin twin) {
+    if (twin == null) {
+      return null;
+    }
+    Shard shard = shardOf(twin);
+    synchronized (shard) {
+      return shard.get(twin) instanceof Object[] kept ? (Twins.Group) kept[0] : twin.group;
+    }
+  }
+
   /** Returns a store that nothing changes, with the content of another one. */
   Store versionOf(Store store, Owner owner) {
-    KeptVersions shard = shardOf(store);
+    Shard shard = shardOf(store);
     synchronized (shard) {
       return ((Store) Objects.requireNonNullElse(shard.get(store), store)).fork(owner);
     }
@@ -150,9 +179,9 @@ final class Frozen<S> implements FrozenState<S> {
   public void close() {
     root = null;
     // The journal may stop keeping only when no reader can go on.
-    for (KeptVersions shard : kept) {
+    for (Shard shard : kept) {
       synchronized (shard) {
-        shard.release();
+        shard.versions = null;
       }
     }
     places.journal.frozen.remove(this);

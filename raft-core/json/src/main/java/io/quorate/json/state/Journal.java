@@ -4,16 +4,20 @@ package io.quorate.json.state;
 import static java.util.Objects.requireNonNull;
 
 import io.quorate.json.format.CollectionUnwrapper;
+import io.quorate.json.store.Owner;
 import io.quorate.json.store.Store;
 import io.quorate.json.store.Tracked;
+import io.quorate.runtime.hook.StrictChecks;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.ConcurrentModificationException;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * at the tracked collections, which report what they hand out, and save themselves at their first
  * change.
  *
- * <p>The methods that a call causes are synchronized, because it may use a parallel stream.
+ * <p>The methods that a call causes are synchronized, because it may hand the state to a parallel
+ * stream over a copy.
  */
 final class Journal {
   /** The index of what is no key. */
@@ -35,8 +40,6 @@ final class Journal {
   enum Phase {
     IDLE,
     COMMAND,
-
-    /** A scan must stay fast, so a query saves only the state itself and untracked collections. */
     QUERY,
 
     /** The library reads and converts what a call has left. */
@@ -60,10 +63,32 @@ final class Journal {
   /** A key that the call has got, and that may no longer fit its place if it changes. */
   record ExposedKey(Store store, Object key, int index) {}
 
+  /** The place that a store had before a commit gave it another one. */
+  private record Move(Store store, Owner owner, int depth) {}
+
   private final Places places;
+  private final StrictChecks strict;
 
   /** The frozen states that are open. Any thread may remove one. */
   final List<Frozen<?>> frozen = new CopyOnWriteArrayList<>();
+
+  Twins twins = new Twins(frozen);
+
+  /** Null until a strict check needs them. */
+  @Nullable
+  Parents parents;
+
+  /** The stores with twins that the call has used. */
+  Set<Store> usedTwins = Set.of();
+
+  /** Why a loop of the call has thrown, which the application may have caught. Otherwise null. */
+  @Nullable
+  String faultOfLoop;
+
+  /** The stores that have built their hash indexes from keys that the call may have changed. */
+  private List<Store> hashed = List.of();
+
+  private List<Move> moves = List.of();
 
   /** The objects in the order in which they were reached. One without children may repeat. */
   ArrayList<Saved> saved = new ArrayList<>();
@@ -86,9 +111,11 @@ final class Journal {
   private int call;
   private Phase phase = Phase.IDLE;
   private boolean hasDoubt;
+  private boolean isMuted;
 
-  Journal(Places places) {
+  Journal(Places places, StrictChecks strict) {
     this.places = places;
+    this.strict = strict;
   }
 
   synchronized void begin(Phase kind, Object state) {
@@ -102,27 +129,78 @@ final class Journal {
     phase = Phase.END;
   }
 
-  /** Returns whether the present call needs the objects of this place saved. */
-  boolean saves(Place place) {
-    return phase == Phase.COMMAND || (phase == Phase.QUERY && place.holdsUntracked());
+  /** Returns whether the application's code is running, and so may change what it gets. */
+  boolean isSaving() {
+    return phase == Phase.COMMAND || phase == Phase.QUERY;
   }
 
   synchronized void beforeWrite(Store store) {
-    if (phase != Phase.IDLE && !store.mark()) {
+    if (store.isMarked()) {
       return;
-    } else if (phase != Phase.IDLE) {
-      written.add(store);
     }
     if (!frozen.isEmpty() && isStored(store)) {
       frozen.forEach(each -> each.keep(store));
     }
+    if (phase != Phase.IDLE) {
+      tellParents(store, Parents::onReached);
+      // The mark comes last, because the stack can overflow, and no rollback may miss a mark.
+      written.add(store);
+      store.mark();
+    }
   }
 
-  synchronized void onStored(Object value) {
-    if (phase == Phase.COMMAND || phase == Phase.QUERY) {
+  synchronized void onStored(Place holder, Object value) {
+    if (isSaving()) {
       stored = stored.isEmpty() ? Collections.newSetFromMap(new IdentityHashMap<>(4)) : stored;
       stored.add(value);
+      if (holder.isStored()) {
+        tellParents(value, Parents::onStored);
+      }
     }
+  }
+
+  /** They call methods of a key, and what those read must not count as the command's work. */
+  private void tellParents(Object node, BiConsumer<Parents, Object> method) {
+    if (parents != null && phase == Phase.COMMAND && strict.isOn() && !isMuted) {
+      isMuted = true;
+      try {
+        method.accept(parents, node);
+      } finally {
+        isMuted = false;
+      }
+    }
+  }
+
+  synchronized void onTwinUsed(Store store) {
+    if (phase != Phase.IDLE && phase != Phase.QUERY) {
+      usedTwins = usedTwins.isEmpty() ? new LinkedHashSet<>() : usedTwins;
+      usedTwins.add(store);
+    }
+  }
+
+  void beforeMove(Store store) {
+    if (phase != Phase.IDLE) {
+      moves = moves.isEmpty() ? new ArrayList<>() : moves;
+      moves.add(new Move(store, store.owner(), store.depth));
+    }
+  }
+
+  synchronized void onIndexed(Store store) {
+    if (phase != Phase.IDLE) {
+      hashed = hashed.isEmpty() ? new ArrayList<>() : hashed;
+      hashed.add(store);
+    }
+  }
+
+  /** A command may store the message, so it gets one only if it must fail in any case. */
+  synchronized ConcurrentModificationException onChangedDuringLoop(Place place) {
+    if (phase == Phase.COMMAND ? !strict.isOn() : phase != Phase.QUERY) {
+      return new ConcurrentModificationException();
+    }
+    faultOfLoop = place.name + ": it has changed during a loop over it. A field of an interface"
+        + " type holds a plain collection, even if it was given a concurrent one. Use removeIf,"
+        + " or loop over a copy.";
+    return new ConcurrentModificationException(faultOfLoop);
   }
 
   /**
@@ -133,12 +211,14 @@ final class Journal {
    */
   synchronized void onHandedOut(
       Store store, Place place, @Nullable Object key, Object value, int keyIndex) {
-    if (!saves(place) || (!stored.isEmpty() && stored.contains(value))) {
+    if (!isSaving() || isMuted || (!stored.isEmpty() && stored.contains(value))) {
       return;
     }
     // To look up each object would double the time of a scan, and a scan repeats none.
     reach(value, place, store.depth, /* mayRepeat= */ !store.isRepeating(call));
-    if (place.role == Place.Role.COVERED) {
+    if (phase == Phase.QUERY) {
+      return;
+    } else if (place.role == Place.Role.COVERED) {
       touched = touched.isEmpty() ? new IdentityHashMap<>() : touched;
       touched.computeIfAbsent(store, _ -> new ArrayList<>()).add(key);
     }
@@ -172,10 +252,7 @@ final class Journal {
   }
 
   private boolean leadsOn(Place place, Object part) {
-    return !place.isImmutable
-        && !(part instanceof Tracked)
-        && (phase == Phase.COMMAND || (place.isStored() && !part.getClass().isArray()))
-        && !place.formOf(part).isValue;
+    return !place.isImmutable && !(part instanceof Tracked) && !place.formOf(part).isValue;
   }
 
   /** Saves one object unless that has been done, and returns whether it leads to further ones. */
@@ -189,9 +266,8 @@ final class Journal {
     if (form.isValue || value instanceof Tracked) {
       return false;
     } else if (form.isWrapper) {
-      boolean isConstant =
-          !form.shape.isMutable && form.keys.isImmutable && form.values.isImmutable;
-      Object inner = isConstant ? value : CollectionUnwrapper.unwrap(value).collection();
+      Object inner =
+          form.isConstant() ? value : CollectionUnwrapper.unwrap(value).collection();
       return !CollectionUnwrapper.isWrapper(inner.getClass())
           && save(inner, place, depth, isBelowDoubt, false);
     }
@@ -211,17 +287,17 @@ final class Journal {
     // If the object has been saved, what it leads to now may be new, and must not pass for old.
     if (leadsOn && !isLookedUp && firstOf(value) != null) {
       return false;
+    } else if (!leadsOn && !form.shape.isMutable && phase == Phase.QUERY) {
+      return false; // A scan of records needs no memory.
     }
+    tellParents(value, Parents::onReached);
     saved.add(
         new Saved(value, form, parts, depth + form.levels, isBelowDoubt || !place.isStored()));
     return leadsOn;
   }
 
   private static @Nullable Object[] partsOf(Object value, Form form) {
-    if (form.shape.contents != null
-        && !form.shape.isMutable
-        && form.keys.isImmutable
-        && form.values.isImmutable) {
+    if (form.isConstant()) {
       return new Object[0];
     }
     try {
@@ -271,15 +347,11 @@ final class Journal {
     return hasDoubt;
   }
 
-  /**
-   * Takes the call back, and ends it.
-   *
-   * @param keepsTransients whether what it has written to transient fields stays
-   */
-  synchronized void rollBack(boolean keepsTransients) {
+  /** Takes the call back, and ends it. */
+  synchronized void rollBack() {
     phase = Phase.END;
     for (Store store : written) {
-      if (!keepsTransients || isStored(store)) {
+      if (store.isMarked()) {
         store.beginRollback();
       }
     }
@@ -290,33 +362,25 @@ final class Journal {
         Contents contents = each.form.shape.contents;
         if (each.form.shape.isMutable
             && isContainer == (contents != null && contents.width() > 0)) {
-          restore(each, keepsTransients);
+          each.form.shape.write(each.object, each.parts);
         }
       }
     }
     for (int i = written.size() - 1; i >= 0; i--) {
-      if (!keepsTransients || isStored(written.get(i))) {
+      if (written.get(i).isMarked()) {
         written.get(i).endRollback();
       }
+    }
+    hashed.forEach(Store::dropIndex);
+    for (Move move : moves.reversed()) {
+      move.store.setOwner(move.owner);
+      move.store.depth = move.depth;
     }
     end();
   }
 
   boolean isStored(Store store) {
     return requireNonNull(formOf(store)).place.isStored();
-  }
-
-  private static void restore(Saved saved, boolean keepsTransients) {
-    Shape shape = saved.form.shape;
-    if (!keepsTransients || shape.contents != null) {
-      shape.write(saved.object, saved.parts);
-      return;
-    }
-    for (int i = 0; i < shape.fields.length; i++) {
-      if (saved.form.placeOf(i).isStored()) {
-        shape.writeField(saved.object, i, saved.parts[i]);
-      }
-    }
   }
 
   /** Keeps what the call has changed, and ends it. */
@@ -331,6 +395,13 @@ final class Journal {
     firsts = Map.of();
     indexed = 0;
     hasDoubt = false;
+    usedTwins = Set.of();
+    hashed = List.of();
+    moves = List.of();
+    faultOfLoop = null;
+    if (parents != null) {
+      parents.endCall();
+    }
   }
 
   @SuppressWarnings("NonApiType")

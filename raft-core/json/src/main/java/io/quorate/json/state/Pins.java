@@ -58,6 +58,7 @@ final class Pins {
     Form form = place.formOf(value);
     if (!place.isStored() && !form.isValue) {
       indexed.add(value);
+      places.hasIndexes |= !(value instanceof Collection || value instanceof Map);
     }
     if (form.isValue
         || isOld.test(value)

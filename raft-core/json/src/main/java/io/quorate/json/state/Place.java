@@ -53,9 +53,6 @@ final class Place {
   /** Most places have one class. A race does no harm, because a form has only final fields. */
   private @Nullable Form lastForm;
 
-  /** Whether a value here, at any depth, has had a stored collection that is not tracked. */
-  private boolean holdsUntracked;
-
   private boolean isRecursive;
 
   Place(
@@ -117,9 +114,6 @@ final class Place {
             .filter(each -> each.ancestors().contains(each))
             .forEach(each -> each.isRecursive = true);
       }
-      if (holdsUntracked) {
-        parent.onUntracked();
-      }
     }
   }
 
@@ -134,17 +128,5 @@ final class Place {
   /** Returns whether the values here have been seen to nest, so that their depth has no bound. */
   boolean isRecursive() {
     return isRecursive;
-  }
-
-  /** Notes that a collection here stays untracked, so that a query must save it too. */
-  void onUntracked() {
-    if (!holdsUntracked) {
-      holdsUntracked = true;
-      ancestors().forEach(each -> each.holdsUntracked = true);
-    }
-  }
-
-  boolean holdsUntracked() {
-    return holdsUntracked;
   }
 }

@@ -4,6 +4,7 @@ package io.quorate.json.state;
 import io.quorate.json.format.CollectionBehaviour;
 import io.quorate.json.format.DeclaredType;
 import io.quorate.json.store.Store;
+import io.quorate.runtime.hook.StrictChecks;
 import java.lang.reflect.Field;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,7 +33,19 @@ final class Places {
   /** The classes whose forms differ from place to place, as those of a generic class can. */
   private final Set<Class<?>> ambiguous = new HashSet<>();
 
+  /** The classes of all objects that have been seen in a stored place. */
+  private final Set<Class<?>> storedClasses = ConcurrentHashMap.newKeySet();
+
   private boolean hasTransients;
+
+  /** Whether a stored set, map or heap has had keys that can change. */
+  boolean hasMutableKeys;
+
+  /** Whether a stored object has had a constructor that checks parts which can change. */
+  boolean hasCheckedParts;
+
+  /** Whether a transient field may lead to a stored object that can change. */
+  boolean hasIndexes;
 
   /**
    * Whether an object below the root has had a field that no snapshot has, and may refer to its
@@ -49,9 +62,9 @@ final class Places {
   /** Whether copies of all stored objects so far have their JSON. */
   volatile boolean canCopy = true;
 
-  Places(DeclaredType state, Outsiders outsiders) {
+  Places(DeclaredType state, Outsiders outsiders, StrictChecks strict) {
     this.outsiders = outsiders;
-    journal = new Journal(this);
+    journal = new Journal(this, strict);
     root = new Place(this, "state", state, Place.Role.CHECKED, null);
   }
 
@@ -83,6 +96,9 @@ final class Places {
 
   void onCreated(Form form) {
     if (form.place.isStored()) {
+      storedClasses.add(form.type);
+      hasMutableKeys |= form.hasMutableKeys;
+      hasCheckedParts |= form.checksParts;
       hasNestedTransients |= form.place != root && form.hasTransientFields();
       // A copy has no transient fields, and no identity.
       if (form.layout().hasIdentity || form.mayWriteTransientFields()) {
@@ -108,6 +124,11 @@ final class Places {
   Form likelyFormOf(Object value) {
     Form form = stored.get(value.getClass());
     return form != null ? form : transients.formOf(value);
+  }
+
+  /** Returns false only if an object from a transient field is certainly not stored. */
+  boolean mayBeStored(Object value) {
+    return storedClasses.contains(value.getClass());
   }
 
   boolean isAmbiguous(Form form) {

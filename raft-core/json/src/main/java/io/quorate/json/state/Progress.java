@@ -19,14 +19,32 @@ final class Progress {
   /** Returns whether it has done more than to replace values by equal ones. */
   static boolean hasChanged(Journal journal) {
     for (Store store : journal.written) {
-      if (journal.isStored(store)
-          && (store.size() != store.markedSize() || store.differsFromMark(Progress::isEqual))) {
+      if (journal.isStored(store) && hasChanged(store)) {
         return true;
       }
     }
-    return journal.saved.stream()
-        .anyMatch(
-            saved -> saved.form().place.isStored() && saved.hasChanged() && hasChanged(saved));
+    for (Journal.Saved saved : journal.saved) {
+      if (saved.form().place.isStored() && hasChanged(saved)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  static boolean hasChanged(Store store) {
+    return store.size() != store.markedSize() || store.differsFromMark(Progress::isEqual);
+  }
+
+  /** Returns whether the content of an object has changed, or a field that is stored. */
+  static boolean hasChanged(Journal.Saved saved) {
+    if (!saved.hasChanged()) {
+      return false;
+    }
+    Form form = saved.form();
+    @Nullable Object[] now = form.shape.read(saved.object());
+    return form.shape.contents != null
+        || IntStream.range(0, now.length)
+            .anyMatch(i -> form.placeOf(i).isStored() && !isEqual(now[i], saved.parts()[i]));
   }
 
   /**
@@ -37,7 +55,7 @@ final class Progress {
     Changes changes = new Changes(journal);
     Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     long removed = 0;
-    for (Changes.Removal each : changes.removals) {
+    for (Changes.Placed each : changes.removals) {
       removed += elementsOf(each.place(), each.value(), seen, 0);
     }
     // What has moved counts on both sides.
@@ -62,11 +80,7 @@ final class Progress {
     if (value == null || !place.isStored() || depth > Mappers.MAX_DEPTH || !seen.add(value)) {
       return 0;
     }
-    long[] count = {
-      value instanceof Map<?, ?> map
-          ? map.size()
-          : value instanceof Collection<?> all ? all.size() : 0
-    };
+    long[] count = {sizeOf(value)};
     place
         .formOf(value)
         .forEachStored(
@@ -74,16 +88,18 @@ final class Progress {
     return count[0];
   }
 
-  private static boolean isContainer(Object value) {
-    return value instanceof Map || value instanceof Collection;
+  /** Asks the store of a tracked collection, because the collection would count that as a use. */
+  private static int sizeOf(Object value) {
+    if (Store.of(value) instanceof Store store) {
+      return store.size();
+    }
+    return value instanceof Map<?, ?> map
+        ? map.size()
+        : value instanceof Collection<?> all ? all.size() : 0;
   }
 
-  private static boolean hasChanged(Journal.Saved saved) {
-    Form form = saved.form();
-    @Nullable Object[] now = form.shape.read(saved.object());
-    return form.shape.contents != null
-        || IntStream.range(0, now.length)
-            .anyMatch(i -> form.placeOf(i).isStored() && !isEqual(now[i], saved.parts()[i]));
+  private static boolean isContainer(Object value) {
+    return value instanceof Map || value instanceof Collection;
   }
 
   @SuppressWarnings("ReferenceEquality")

@@ -32,6 +32,7 @@ final class References {
   /** What is known about one object. */
   static final class Count {
     final Form form;
+    final boolean isOld;
     int places;
 
     /** The new places, in the order in which they were found. */
@@ -42,6 +43,7 @@ final class References {
 
     Count(Form form, boolean isOld) {
       this.form = form;
+      this.isOld = isOld;
       places = isOld ? 1 : 0;
     }
   }
@@ -56,7 +58,10 @@ final class References {
   private final List<Object> repeated = new ArrayList<>();
 
   /** The collections behind new unmodifiable wrappers, with the places of those. */
-  private final List<Changes.Removal> viewed = new ArrayList<>();
+  private final List<Changes.Placed> viewed = new ArrayList<>();
+
+  /** The entries of maps and the unmodifiable wrappers that have got a place. */
+  final List<Changes.Placed> mayBeLive = new ArrayList<>();
 
   References(Journal journal, JsonSharing sharing) {
     this.journal = journal;
@@ -68,8 +73,21 @@ final class References {
     return Objects.requireNonNullElse(Store.of(value), value);
   }
 
-  void add(Place place, Object value) {
-    count(place, value, 1, 0);
+  /** Returns the objects and the stores that these changes have taken out of the state. */
+  static List<Object> goneAfter(Journal journal, Changes changes) {
+    // The counts of the commit itself must stay as they are, because they decide what it converts.
+    References all = new References(journal, JsonSharing.ALLOW);
+    all.addAll(changes);
+    changes.removals.forEach(each -> all.remove(each.place(), each.value()));
+    return all.counts.keySet().stream().filter(all::isGone).toList();
+  }
+
+  void addAll(Changes changes) {
+    for (Changes.Addition each : changes.additions) {
+      if (each.value() != null && each.place().isStored()) {
+        count(each.place(), each.value(), 1, 0);
+      }
+    }
   }
 
   void remove(Place place, Object value) {
@@ -87,8 +105,11 @@ final class References {
         count(place, inner.collection(), step, depth + 1);
         return;
       } else if (step > 0) {
-        viewed.add(new Changes.Removal(place, inner.collection()));
+        viewed.add(new Changes.Placed(place, inner.collection()));
+        mayBeLive.add(new Changes.Placed(place, value));
       }
+    } else if (step > 0 && form.layout().kind == Layout.Kind.ENTRY) {
+      mayBeLive.add(new Changes.Placed(place, value));
     }
     // An Optional or an unmodifiable list is only the sum of its elements.
     if (form.shape.isMutable || form.shape.contents == null) {
@@ -127,9 +148,32 @@ final class References {
     return count != null && count.places <= 0;
   }
 
+  /** Returns whether an object or a store that has got a place has had one before the call. */
+  boolean isOld(Object key) {
+    Count count = counts.get(key);
+    return count != null && count.isOld;
+  }
+
+  /** Returns the counted objects and stores that have a place. */
+  Stream<Object> stored() {
+    return counts.keySet().stream().filter(key -> !isGone(key));
+  }
+
+  /** Returns the values that lie in several places, each with its newest one. */
+  List<Changes.Placed> shared() {
+    List<Changes.Placed> shared = new ArrayList<>();
+    for (Object value : repeated) {
+      Count count = requireNonNull(counts.get(keyOf(value)));
+      if (count.places > 1) {
+        shared.add(new Changes.Placed(count.added.getLast(), value));
+      }
+    }
+    return shared;
+  }
+
   /** Returns the objects and the stores whose counts may rest on a guess. */
   List<Object> doubtful() {
-    return Stream.concat(repeated.stream(), viewed.stream().map(Changes.Removal::value))
+    return Stream.concat(repeated.stream(), viewed.stream().map(Changes.Placed::value))
         .map(References::keyOf)
         .toList();
   }
@@ -156,7 +200,7 @@ final class References {
             + " its lists with List.copyOf. Declare an index transient, and rebuild it in withSetup.";
       }
     }
-    for (Changes.Removal view : viewed) {
+    for (Changes.Placed view : viewed) {
       Count count = counts.get(keyOf(view.value()));
       if (!copiesAll
           && (count == null
@@ -169,7 +213,7 @@ final class References {
     return null;
   }
 
-  private static String nameOf(Object value) {
+  static String nameOf(Object value) {
     return (value instanceof Tracked ? value.getClass().getSuperclass() : value.getClass())
         .getSimpleName();
   }

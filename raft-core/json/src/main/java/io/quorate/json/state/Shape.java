@@ -77,7 +77,10 @@ final class Shape {
         Reflection.hierarchy(type).filter(JdkValues::isOfJdk).findFirst().orElseThrow();
     if (Enum.class.isAssignableFrom(type)
         || Proxy.isProxyClass(type)
-        || (Store.isOwn(type) && isContainer && !Tracked.class.isAssignableFrom(type))) {
+        || (Store.isOwnView(type)
+            && isContainer
+            && !Tracked.class.isAssignableFrom(type)
+            && !Store.isListPart(type))) {
       return VALUE;
     } else if (isContainer
         && (CollectionBehaviour.isUnmodifiable(type) || CollectionBehaviour.isViewClass(type))) {

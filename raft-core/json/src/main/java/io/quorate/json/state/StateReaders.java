@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.json.state;
 
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.quorate.StateMachine;
 import io.quorate.json.format.CheckedSnapshots;
 import io.quorate.json.format.Measure;
 import io.quorate.json.format.Reading;
+import io.quorate.json.format.Reflection;
 import io.quorate.json.format.StoredJson;
 import io.quorate.json.format.StreamedSnapshots;
 import io.quorate.runtime.hook.FrozenDigest;
@@ -13,6 +15,10 @@ import io.quorate.runtime.hook.StateReleasedException;
 import io.quorate.runtime.hook.StateSize;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +34,9 @@ public final class StateReaders<S> {
   private final CheckedSnapshots<S> whole;
   private final StreamedSnapshots<S> streamed;
   private final Consumer<StateSize> sizes;
+
+  /** Whether the JSON of the state is an object of which a reader ignores further members. */
+  private final boolean canMarkTwins;
 
   /** The number of the state's faults at the last whole check that has passed. */
   private volatile long checkedFaults;
@@ -47,6 +56,8 @@ public final class StateReaders<S> {
     this.whole = whole;
     this.sizes = sizes;
     streamed = new StreamedSnapshots<>(json, whole);
+    Form root = tracked.places.root.formOf(tracked.get());
+    canMarkTwins = root.isFieldwise && !Reflection.hasAnnotation(root.type, JsonTypeInfo.class);
   }
 
   /** Returns the digest of the state. */
@@ -118,14 +129,42 @@ public final class StateReaders<S> {
 
   /** Captures the state. */
   public StateMachine.Capture snapshot() {
+    Twins twins = tracked.places.journal.twins;
+    boolean hasMarks = canMarkTwins && twins.areShared();
     if (isStreamed()) {
-      return streamed.capture(tracked.freeze());
+      Frozen<S> frozen = tracked.freeze();
+      return streamed.capture(
+          frozen,
+          out -> hasMarks
+              ? TwinMarks.of(
+                      json.declared(),
+                      frozen.root(),
+                      frozen,
+                      node -> frozen.groupOf(twins.of(node)))
+                  .addTo(out)
+              : out);
     }
+    TwinMarks marks = hasMarks
+        ? TwinMarks.of(json.declared(), tracked.get(), Reading.DIRECT, twins::groupOf)
+        : null;
     long faults = tracked.faults;
     StateMachine.Capture capture = whole.capture(tracked.get(), tracked.rules);
     return out -> {
-      capture.writeTo(out);
+      capture.writeTo(marks == null ? out : marks.addTo(out));
       checkedFaults = faults;
     };
+  }
+
+  /** What replaces the state by the one that some JSON has. */
+  public interface Loader {
+    /** Reads the JSON, and continues with its state. */
+    void load(InputStream json) throws IOException;
+  }
+
+  /** Continues with the state of a snapshot. */
+  public void restore(InputStream snapshot, Loader loader) throws IOException {
+    Map<Long, Twins.Group> groups = new HashMap<>();
+    loader.load(canMarkTwins ? TwinMarks.read(snapshot, groups) : snapshot);
+    TwinMarks.apply(groups, json.declared(), tracked.get(), tracked.places.journal.twins);
   }
 }

@@ -9,6 +9,7 @@ import io.quorate.json.format.StoredJson;
 import io.quorate.json.store.Kind;
 import io.quorate.json.store.Store;
 import io.quorate.runtime.hook.Rules;
+import io.quorate.runtime.hook.StrictChecks;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
@@ -23,11 +24,12 @@ import org.jspecify.annotations.Nullable;
 public final class TrackedState<S> {
   private final JsonSharing sharing;
   private final @Nullable Consumer<S> setup;
+  private final StrictChecks strict;
   final Places places;
   private final Journal journal;
 
   /** A second state that the setup has prepared, by which objects from outside are recognized. */
-  private final S twin;
+  private final S second;
 
   private Mirrors mirrors = new Mirrors();
   private S state;
@@ -47,19 +49,24 @@ public final class TrackedState<S> {
   /**
    * Creates a state that needs {@link #load} next.
    *
-   * @param twin an empty state that nothing else uses
+   * @param second an empty state that nothing else uses
    */
   public TrackedState(
-      StoredJson<S> json, JsonSharing sharing, @Nullable Consumer<S> setup, S twin) {
+      StoredJson<S> json,
+      JsonSharing sharing,
+      @Nullable Consumer<S> setup,
+      S second,
+      StrictChecks strict) {
+    this.strict = strict;
     this.sharing = sharing;
     this.setup = setup;
-    this.twin = twin;
-    state = twin;
-    places = new Places(json.declared(), new Outsiders(twin.getClass()));
+    this.second = second;
+    state = second;
+    places = new Places(json.declared(), new Outsiders(second.getClass()), strict);
     journal = places.journal;
     if (setup != null) {
       places.outsiders.addCapturedBy(setup);
-      setup.accept(twin);
+      setup.accept(second);
     }
   }
 
@@ -72,8 +79,10 @@ public final class TrackedState<S> {
   public void drop() {
     journal.frozen.forEach(Frozen::close);
     places.canFreeze = true;
-    state = twin;
+    state = second;
     mirrors = new Mirrors();
+    journal.twins = new Twins(journal.frozen);
+    journal.parents = null;
   }
 
   /**
@@ -101,7 +110,7 @@ public final class TrackedState<S> {
    */
   @SuppressWarnings("unchecked")
   private boolean adoptAll(BiPredicate<Object, Object> onTransientField) {
-    places.outsiders.addCommon(twin, state);
+    places.outsiders.addCommon(second, state);
     if (rules == Rules.PREVIEW_9) {
       places.canFreeze = false;
       return false;
@@ -124,9 +133,19 @@ public final class TrackedState<S> {
 
   /** Begins a command or a call of a timer. */
   public void begin() {
+    if (journal.parents == null
+        && places.hasIndexes
+        && (places.hasMutableKeys || places.hasCheckedParts)
+        && isStrict()) {
+      journal.parents = new Parents(places.root, state);
+    }
     if (!skipsSaving) {
       journal.begin(Journal.Phase.COMMAND, state);
     }
+  }
+
+  private boolean isStrict() {
+    return rules == Rules.CURRENT && strict.isOn();
   }
 
   /** Notes that the application's code has returned, so that what is read now needs no saving. */
@@ -136,37 +155,78 @@ public final class TrackedState<S> {
 
   /** Takes a call back. */
   public void rollBack() {
-    journal.rollBack(/* keepsTransients= */ false);
+    journal.rollBack();
+  }
+
+  /**
+   * Takes back a command that has refused.
+   *
+   * @throws IllegalStateException if a strict check finds that plain Java objects might not have
+   *     led to the refusal. The call then needs {@link #rollBack}.
+   */
+  public void refuse() {
+    journal.close();
+    if (isStrict()) {
+      failStrictly(journal.faultOfLoop);
+      failStrictly(journal.twins.hasAny() ? new TwinChanges(journal).faultOfReads() : null);
+    }
+    journal.rollBack();
+  }
+
+  private void failStrictly(@Nullable String fault) {
+    if (fault != null) {
+      throw strict.fail(new IllegalStateException("a strict check fails for " + fault));
+    }
   }
 
   /**
    * Ends a command under the current rules.
    *
-   * @throws IllegalStateException if a snapshot would refuse what the command has stored. The call
-   *     then needs {@link #rollBack}.
+   * @throws IllegalStateException if a snapshot would refuse what the command has stored, or if a
+   *     strict check fails. The call then needs {@link #rollBack}.
    */
   public void commit() {
-    prepareCommit();
+    prepare().keep();
     end();
   }
 
   /** Does all of {@link #commit} that can throw. The call can still be taken back. */
   public void prepareCommit() {
+    var _ = prepare();
+  }
+
+  private Commit prepare() {
     journal.close();
     Commit commit = new Commit(places, state, sharing);
     String fault = commit.fault();
     if (fault != null) {
       throw new IllegalStateException("a restore would change " + fault);
+    } else if (isStrict()) {
+      failStrictly(journal.faultOfLoop);
+      failStrictly(commit.strictFault());
     }
     commit.adopt();
+    return commit;
   }
 
-  /** Ends a call that cannot fail: a timer, or a command under the rules of preview 9. */
+  /**
+   * Ends a timer, or a command under the rules of preview 9.
+   *
+   * @throws RuntimeException only with strict checks, if a command would fail. The call then needs
+   *     {@link #rollBack}.
+   */
   public void keep() {
     journal.close();
     if (rules == Rules.PREVIEW_9) {
       end();
       return;
+    } else if (isStrict()) {
+      try {
+        commit();
+        return;
+      } catch (RuntimeException e) {
+        throw strict.fail(e);
+      }
     }
     try {
       Commit commit = new Commit(places, state, sharing);
@@ -174,6 +234,7 @@ public final class TrackedState<S> {
         faults++;
       }
       commit.adopt();
+      commit.keep();
     } catch (RuntimeException _) {
       // The application's code has rejected a conversion. What stays plain is saved whole.
       places.canFreeze = false;
@@ -201,14 +262,34 @@ public final class TrackedState<S> {
     journal.begin(Journal.Phase.QUERY, state);
   }
 
-  /** Ends a query. What it has written stays only in transient fields. */
+  /**
+   * Ends a query. If it may have changed anything stored, it is taken back whole, because a cache
+   * could show that change. Otherwise what it has written to transient fields stays.
+   */
+  @SuppressWarnings("ReferenceEquality")
   public void endQuery() {
     journal.close();
-    mirrors.update(journal.written);
-    if (rules == Rules.CURRENT && !journal.saved.isEmpty() && places.hasTransients()) {
-      trackNewCaches(journal.saved.get(0));
+    boolean hasWritten = !journal.written.isEmpty();
+    for (Journal.Saved saved : journal.saved) {
+      if (saved.hasChanged()) {
+        hasWritten = true;
+        // An index can lead to an array or a date, whose class tells nothing about its place.
+        if (!saved.form().place.isStored() && places.mayBeStored(saved.object())) {
+          journal.rollBack();
+          return;
+        }
+      }
     }
-    journal.rollBack(/* keepsTransients= */ true);
+    if (hasWritten && Progress.hasChanged(journal)) {
+      journal.rollBack();
+      return;
+    } else if (hasWritten && rules == Rules.CURRENT && places.hasTransients()) {
+      places.hasIndexes = true;
+      if (!journal.saved.isEmpty() && journal.saved.getFirst().object() == state) {
+        trackNewCaches(journal.saved.getFirst());
+      }
+    }
+    end();
   }
 
   /**

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.json.store;
 
-import java.util.ConcurrentModificationException;
 import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +48,7 @@ class Cursor {
 
   final void requireUnchanged() {
     if (modCount != store.modCount) {
-      throw new ConcurrentModificationException();
+      throw store.owner.onChangedDuringLoop();
     }
   }
 

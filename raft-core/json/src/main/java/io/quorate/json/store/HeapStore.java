@@ -36,6 +36,7 @@ final class HeapStore extends TreeStore {
 
   void showAll() {
     paths = null;
+    steering.begin(0, 0);
     if (shell != null) {
       shell.clearArray();
       show(-1);
@@ -46,9 +47,10 @@ final class HeapStore extends TreeStore {
   void show(int position) {
     if (shell == null) {
       return;
-    } else if (paths != null) {
-      paths.add(position);
     }
+    // An overflow of the stack can leave anything in the array, so a rollback then rewrites it.
+    List<Integer> changed = paths;
+    paths = null;
     while (shell.sizeOfArray() < size()) {
       shell.appendToArray(at(shell.sizeOfArray()));
     }
@@ -62,6 +64,10 @@ final class HeapStore extends TreeStore {
     for (int up = levelOf(end); up >= 0; up--) {
       shell.appendToArray(at((end >> up) - 1));
       shift(shell, end);
+    }
+    if (changed != null) {
+      changed.add(position);
+      paths = changed;
     }
   }
 
@@ -116,10 +122,9 @@ final class HeapStore extends TreeStore {
   }
 
   @Override
-  public boolean mark() {
-    boolean isNew = super.mark();
-    paths = isNew ? new ArrayList<>() : paths;
-    return isNew;
+  public void mark() {
+    paths = isMarked() ? paths : new ArrayList<>();
+    super.mark();
   }
 
   @Override

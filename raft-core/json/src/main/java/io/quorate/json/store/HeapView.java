@@ -10,7 +10,6 @@ import java.util.Iterator;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Spliterator;
-import java.util.Spliterators;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -65,12 +64,12 @@ final class HeapView<E> extends PriorityQueue<E> implements Tracked {
 
   @Override
   public Stream<E> stream() {
-    return StreamSupport.stream(Spliterators.spliterator(this, Spliterator.NONNULL), false);
+    return StreamSupport.stream(Unsplit.over(this, Spliterator.NONNULL), false);
   }
 
   @Override
   public Stream<E> parallelStream() {
-    return stream().parallel();
+    return stream();
   }
 
   @Override
@@ -95,6 +94,7 @@ final class HeapView<E> extends PriorityQueue<E> implements Tracked {
 
   @Override
   public int size() {
+    store.noteUse();
     return store.size();
   }
 

@@ -70,7 +70,8 @@ public enum Kind {
     return hasKeys() && this != HEAP;
   }
 
-  boolean isSorted() {
+  /** Returns whether the keys are in their natural order, or in that of a comparator. */
+  public boolean isSorted() {
     return this == TREE_MAP || this == TREE_SET;
   }
 }

@@ -13,12 +13,11 @@ import java.util.ListIterator;
 import java.util.Objects;
 import java.util.RandomAccess;
 import java.util.Spliterator;
-import java.util.Spliterators;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The behaviour of an {@code ArrayList}. */
-class ListView<E> extends AbstractList<E> implements RandomAccess {
+class ListView<E> extends AbstractList<E> implements RandomAccess, Unsplit<E> {
   final TreeStore store;
 
   ListView(TreeStore store) {
@@ -133,7 +132,12 @@ class ListView<E> extends AbstractList<E> implements RandomAccess {
 
   @Override
   public Spliterator<E> spliterator() {
-    return Spliterators.spliterator(this, Spliterator.ORDERED);
+    return Unsplit.over(this, Spliterator.ORDERED);
+  }
+
+  @Override
+  public List<E> subList(int from, int to) {
+    return new ListPart<>(super.subList(from, to), null);
   }
 
   @Override

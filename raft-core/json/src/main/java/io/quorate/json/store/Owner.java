@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.json.store;
 
+import java.util.ConcurrentModificationException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,17 @@ public interface Owner {
    */
   default Object handOutKey(Store store, Object key, int index) {
     return key;
+  }
+
+  /** Is called when the application uses a store that has a {@link Store#twin}. */
+  default void onTwinUsed(Store store) {}
+
+  /** Is called when a store has built its hash index. */
+  default void onIndexed(Store store) {}
+
+  /** Returns what an iterator throws because its collection has changed. */
+  default ConcurrentModificationException onChangedDuringLoop() {
+    return new ConcurrentModificationException();
   }
 
   /** Returns whether the application gets copies, and must never see the objects in the store. */

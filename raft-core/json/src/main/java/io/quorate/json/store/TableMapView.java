@@ -3,11 +3,13 @@ package io.quorate.json.store;
 
 import java.util.AbstractMap;
 import java.util.AbstractSet;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.Spliterator;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
@@ -106,6 +108,11 @@ final class TableMapView<K, V> extends AbstractMap<K, V> {
   }
 
   @Override
+  public Collection<V> values() {
+    return new TableValues<>(super.values());
+  }
+
+  @Override
   public Set<Entry<K, V>> entrySet() {
     return new Entries<>(this);
   }
@@ -115,7 +122,7 @@ final class TableMapView<K, V> extends AbstractMap<K, V> {
     return new HashMap<>(this);
   }
 
-  private static final class Entries<E> extends AbstractSet<E> {
+  private static final class Entries<E> extends AbstractSet<E> implements Unsplit<E> {
     private final TableMapView<?, ?> map;
 
     Entries(TableMapView<?, ?> map) {
@@ -131,6 +138,11 @@ final class TableMapView<K, V> extends AbstractMap<K, V> {
     @SuppressWarnings("unchecked")
     public Iterator<E> iterator() {
       return (Iterator<E>) map.entries();
+    }
+
+    @Override
+    public Spliterator<E> spliterator() {
+      return Unsplit.over(this, Spliterator.DISTINCT);
     }
   }
 

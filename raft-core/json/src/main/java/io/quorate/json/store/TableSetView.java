@@ -4,11 +4,12 @@ package io.quorate.json.store;
 import java.util.AbstractSet;
 import java.util.HashSet;
 import java.util.Iterator;
+import java.util.Spliterator;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The keys of a table, or the behaviour of a {@code HashSet}. */
-final class TableSetView<E> extends AbstractSet<E> {
+final class TableSetView<E> extends AbstractSet<E> implements Unsplit<E> {
   private final TableStore store;
 
   TableSetView(TableStore store) {
@@ -43,6 +44,11 @@ final class TableSetView<E> extends AbstractSet<E> {
   public Iterator<E> iterator() {
     return new Walk<E, E>(
         store, store.<E>keys().iterator(), key -> key, key -> store.keyOut(key, -1));
+  }
+
+  @Override
+  public Spliterator<E> spliterator() {
+    return Unsplit.over(this, Spliterator.DISTINCT);
   }
 
   @Override

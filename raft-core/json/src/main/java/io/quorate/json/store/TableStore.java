@@ -75,6 +75,7 @@ final class TableStore extends Store {
 
   @Override
   public Object view() {
+    noteUse();
     if (table instanceof Pair[]) {
       Owner copies = owner;
       owner = Owner.NONE;
@@ -238,13 +239,16 @@ final class TableStore extends Store {
   }
 
   @Override
-  public boolean mark() {
-    if (log != null) {
-      return false;
+  public void mark() {
+    if (log == null) {
+      markedSize = size();
+      log = new ArrayList<>();
     }
-    log = new ArrayList<>();
-    markedSize = size();
-    return true;
+  }
+
+  @Override
+  public boolean isMarked() {
+    return log != null;
   }
 
   @Override

@@ -62,6 +62,7 @@ sealed class TreeStore extends Store permits HeapStore {
 
   @Override
   public Object view() {
+    noteUse();
     return switch (kind) {
       case ARRAY_LIST -> new ListView<>(this);
       case LINKED_LIST, ARRAY_DEQUE -> new DequeView<>(this);
@@ -107,9 +108,7 @@ sealed class TreeStore extends Store permits HeapStore {
 
   void removeAt(int index) {
     owner.beforeWrite(this);
-    if (hasIndex() && index().remove(pairAt(index).key()) != at(index)) {
-      dropIndex(); // The key has changed since it was added.
-    }
+    removeFromIndex(hasIndex() ? at(index) : null);
     root = Tree.remove(root, index);
     modCount++;
   }
@@ -195,6 +194,7 @@ sealed class TreeStore extends Store permits HeapStore {
       for (Object pair : Tree.toArray(root)) {
         keys.put(((Pair) pair).key(), (Pair) pair);
       }
+      owner.onIndexed(this);
       lookup = keys;
     }
     return keys;
@@ -204,14 +204,28 @@ sealed class TreeStore extends Store permits HeapStore {
     return lookup != null && !isSortedByComparator();
   }
 
+  /** The store has no index meanwhile, because an overflow of the stack could leave it damaged. */
   private void addToIndex(@Nullable Object element) {
     if (hasIndex()) {
       Pair pair = (Pair) requireNonNull(element);
-      index().put(pair.key(), pair);
+      Map<@Nullable Object, Pair> keys = index();
+      lookup = null;
+      keys.put(pair.key(), pair);
+      lookup = keys;
     }
   }
 
-  private void dropIndex() {
+  private void removeFromIndex(@Nullable Object pair) {
+    if (hasIndex()) {
+      Map<@Nullable Object, Pair> keys = index();
+      lookup = null;
+      // The index lacks the pair if its key has changed since it was added.
+      lookup = keys.remove(keyOf(pair)) == pair ? keys : null;
+    }
+  }
+
+  @Override
+  public void dropIndex() {
     lookup = hasIndex() ? null : lookup;
   }
 
@@ -319,10 +333,13 @@ sealed class TreeStore extends Store permits HeapStore {
   }
 
   @Override
-  public boolean mark() {
-    boolean isNew = marked == null;
-    marked = isNew ? root : marked;
-    return isNew;
+  public void mark() {
+    marked = isMarked() ? marked : root;
+  }
+
+  @Override
+  public boolean isMarked() {
+    return marked != null;
   }
 
   @Override
@@ -381,11 +398,7 @@ sealed class TreeStore extends Store permits HeapStore {
   @Override
   public void beginRollback() {
     if (hasIndex()) {
-      diff(old -> {}, (pair, index) -> {
-        if (hasIndex() && index().remove(keyOf(pair)) != pair) {
-          dropIndex(); // The key has changed since it was added.
-        }
-      });
+      diff(old -> {}, (pair, index) -> removeFromIndex(pair));
     }
   }
 
@@ -406,10 +419,7 @@ sealed class TreeStore extends Store permits HeapStore {
   public boolean fits(Object key, int index) {
     boolean isThere = index >= 0 && index < size() && keyOf(at(index)) == key;
     if (kind == Kind.HEAP) {
-      return !isThere
-          || (isOrdered((index - 1) / 2, index, 0)
-              && isOrdered(index, 2 * index + 1, 0)
-              && isOrdered(index, 2 * index + 2, 0));
+      return !isThere || isHeapAround(index);
     } else if (!kind.isSorted()) {
       return hasOneEntryFor(key);
     }
@@ -419,6 +429,22 @@ sealed class TreeStore extends Store permits HeapStore {
       return IntStream.range(1, size()).allMatch(i -> isOrdered(i - 1, i, -1));
     }
     return isOrdered(at - 1, at, -1) && isOrdered(at, at + 1, -1);
+  }
+
+  @Override
+  public boolean isHeap(boolean isWhole) {
+    if (isWhole) {
+      return IntStream.range(1, size()).allMatch(i -> isOrdered((i - 1) / 2, i, 0));
+    }
+    boolean[] isHeap = {true};
+    diff(old -> {}, (element, index) -> isHeap[0] = isHeap[0] && isHeapAround(index));
+    return isHeap[0];
+  }
+
+  private boolean isHeapAround(int index) {
+    return isOrdered((index - 1) / 2, index, 0)
+        && isOrdered(index, 2 * index + 1, 0)
+        && isOrdered(index, 2 * index + 2, 0);
   }
 
   private boolean isOrdered(int first, int second, int most) {

@@ -4,6 +4,7 @@ package io.quorate.json.formats;
 import io.quorate.Entry;
 import io.quorate.json.TypedCommand;
 import io.quorate.json.TypedStateMachine;
+import io.quorate.runtime.hook.StateMachineHooks;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +18,7 @@ final class LibrarySteps {
   /** Returns the calls, with the digest after each command in place of its key. */
   static List<LibraryCall> apply(List<? extends TypedCommand<Library, ?>> commands) {
     TypedStateMachine<Library> machine = Library.SERVICE.newStateMachine();
+    StateMachineHooks.strictChecks(machine).setOn(false); // As in a replay.
     List<LibraryCall> calls = new ArrayList<>();
     for (TypedCommand<Library, ?> command : commands) {
       long index = calls.size() + 1L;
