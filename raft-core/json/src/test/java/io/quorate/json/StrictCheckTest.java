@@ -4,7 +4,9 @@ package io.quorate.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.CommandFailedException;
 import io.quorate.StateMachine;
+import io.quorate.model.NodeId;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -413,5 +415,24 @@ class StrictCheckTest {
     desk.apply(new Next());
     desk.restoreFrom(desk);
     assertThatThrownBy(() -> desk.apply(new Next())).hasMessageContaining("Document.comments");
+  }
+
+  @Test
+  void aClusterFailsTheCommandAlsoAfterItsServersHaveRestored() {
+    var service = TypedService.of(() -> new Desk(new ArrayList<>()), AtDesk.class, OfDesk.class);
+    try (var cluster = TypedTests.start(3, 1, service)) {
+      cluster.await(TypedTests.caller(cluster).call(new Next()));
+      for (int round = 0; round < 2; round++) {
+        assertThatThrownBy(() -> cluster.await(TypedTests.caller(cluster).call(new Next())))
+            .isInstanceOf(CommandFailedException.class)
+            .hasMessageContaining("Document.comments");
+        for (NodeId server : cluster.servers()) {
+          cluster.await(cluster.node(server).snapshot());
+          cluster.crash(server);
+          cluster.restart(server);
+        }
+      }
+      assertThat(cluster.checkStateMachine()).isEmpty();
+    }
   }
 }

@@ -90,7 +90,8 @@ final class Progress {
 
   /** Asks the store of a tracked collection, because the collection would count that as a use. */
   private static int sizeOf(Object value) {
-    if (Store.of(value) instanceof Store store) {
+    Store store = Store.of(value);
+    if (store != null) {
       return store.size();
     }
     return value instanceof Map<?, ?> map
