@@ -54,6 +54,10 @@ Protections == {
     "a removed voter campaigns until the commit",           \* M41
     "a removal proves the commit of the change before",     \* M41
     "a learner gets entries after a commit in the term",    \* M41
+    \* Restart.tla has these:
+    "a restarted voter waits",                              \* E32
+    "only catching up confirms",                            \* E32
+    "a restarted leader waits too",                         \* E32
     \* Reads.tla has these:
     "a commit in the own term before a round",              \* Q1
     "a round counts only its own answers",                  \* Q3

@@ -3,12 +3,14 @@ package io.quorate.testing.spec;
 
 import io.quorate.testing.spec.Tlc.Verdict;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A configuration of {@code Model.tla} or {@code Reads.tla} whose constants can be changed.
+ * A configuration of {@code Model.tla}, or of a module that extends it, whose constants can be
+ * changed.
  *
  * @param configuration name of the configuration file, without {@code .cfg}
  * @param changes changed lines: the first word of each line, and the rest of it
@@ -44,7 +46,7 @@ record Model(String configuration, Map<String, String> changes) {
   Verdict check() {
     String name = configuration + changes.hashCode();
     Tlc tlc = new Tlc(name);
-    String module = configuration.equals("Reads") ? "Reads" : "Model";
+    String module = Set.of("Reads", "Restart").contains(configuration) ? configuration : "Model";
     return tlc.with(module + ".cfg", change(tlc.file(configuration + ".cfg")))
         .check(module, "-deadlock");
   }

@@ -54,6 +54,7 @@ class SpecTest {
       new Bounds("Disk", Map.of("MaxTerm", "2", "MaxLog", "2", "MaxWrites", "2")),
       new Bounds("Membership", Map.of("MaxLog", "3", "MaxChanges", "2")),
       new Bounds("Electable", Map.of("Server", "{s1, s2, s3}")),
+      new Bounds("Restart", Map.of("MaxTerm", "3", "MaxLog", "3")),
       new Bounds("Reads", Map.of("MaxReads", "2")));
 
   /**
@@ -76,6 +77,7 @@ class SpecTest {
   private static final Model MEMBERSHIP = new Model("Membership", Map.of());
 
   private static final Model ELECTABLE = new Model("Electable", Map.of());
+  private static final Model RESTART = new Model("Restart", Map.of());
   private static final Model READS = new Model("Reads", Map.of());
 
   /** Two servers campaign in turn. This leaves few enough states to find a late violation. */
@@ -126,6 +128,9 @@ class SpecTest {
               .with("MaxLog", "2")
               .with("MaxCrashes", "0")
               .replacing("Reconfigure", "ChangeOne")),
+      new Removal("a restarted voter waits", "ElectionSafety", RESTART),
+      new Removal("only catching up confirms", "LeaderCompleteness", RESTART),
+      new Removal("a restarted leader waits too", "LeaderCompleteness", RESTART),
       new Removal("a commit in the own term before a round", "ReadsAreFresh", READS),
       new Removal("a round counts only its own answers", "ReadsAreFresh", READS),
       new Removal("a commit in the own term before a question counts", "ReadsAreFresh", READS),
