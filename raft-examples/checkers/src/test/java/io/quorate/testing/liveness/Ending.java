@@ -39,6 +39,7 @@ final class Ending {
   Verdict judge() {
     boolean hadSlowDisk = play.hasRun(SLOW_DISK);
     repair();
+    long limit = LIMIT_MILLIS + (hadSlowDisk ? SLOW_VOTES_MILLIS : 0) + restartWaitMillis();
     for (long millis = 0; ; millis += STEP_MILLIS) {
       // A leader may still carry out a change that was asked for earlier.
       Optional<Excuse> excuse = Excuse.of(play, running);
@@ -46,7 +47,7 @@ final class Ending {
         return new Verdict.Excused(excuse.get());
       } else if (isCommitted() && leftBehind().isEmpty()) {
         return new Verdict.Served(millis, hasAskedAgain);
-      } else if (millis >= LIMIT_MILLIS + (hadSlowDisk ? SLOW_VOTES_MILLIS : 0)) {
+      } else if (millis >= limit) {
         throw failure();
       }
       play.step(Play.NOTICE);
@@ -68,6 +69,13 @@ final class Ending {
       }
       play.step("run " + STEP_MILLIS + "ms");
     }
+  }
+
+  /** Returns for how long a server that has just started may wait for one that stays down. */
+  private long restartWaitMillis() {
+    return running.size() == play.nodes().size()
+        ? 0
+        : running.stream().mapToLong(Node::restOfRestartWait).max().orElse(0) / 1_000_000;
   }
 
   private boolean needsCommand(Node leader, long millis) {

@@ -39,9 +39,16 @@ final class RandomHistory {
 
   private final Play play;
 
+  /**
+   * A restarted voter waits for ever, so no end of the wait hides a fault while all servers run.
+   */
+  private final boolean waitsForAll;
+
   RandomHistory(long seed) {
     random = new SplittableRandom(seed);
-    declareCluster();
+    waitsForAll = seed % 4 == 0;
+    // Without the wait, more of the interrupted elections of a history succeed.
+    declareCluster(waitsForAll ? " restart-wait=3600s" : seed % 4 == 1 ? " restart-wait=0ms" : "");
     play = new Play(setup);
     weigh(16, this::moveMessages);
     weigh(12, () -> onLeader(this::exchange));
@@ -86,20 +93,23 @@ final class RandomHistory {
       }
       sometimes(() -> onLeader(oneIn(3) ? this::isolate : this::depose));
       sometimes(() -> onLeader(this::split));
-      chooseMinority();
+      if (!waitsForAll) {
+        chooseMinority();
+      }
       return new Ending(play, down).judge();
     } catch (Play.Broken e) {
       return e.verdict;
     }
   }
 
-  private void declareCluster() {
+  private void declareCluster(String restartWait) {
     int voters = pick(List.of(1, 1, 2, 2, 3, 3, 3, 3, 4, 5));
     int members = voters + random.nextInt(voters == 1 ? 1 : 0, 3);
     int all = members + random.nextInt(2);
     StringBuilder line = new StringBuilder("cluster " + names(1, voters, " "));
     line.append(" learners=").append(names(voters + 1, members, ","));
     line.append(" production=on seed=").append(random.nextInt(1, 1000));
+    line.append(restartWait);
     line.append(oneIn(2) ? " lease=on" : "");
     line.append(oneIn(3) ? " quiescence=on" : "");
     line.append(oneIn(4) ? " max-batch=1" : "");

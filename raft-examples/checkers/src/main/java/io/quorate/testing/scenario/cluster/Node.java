@@ -53,6 +53,7 @@ public final class Node {
   private DiskOrigin origin = DiskOrigin.JOIN;
   private long starts;
   private long clock;
+  private long startedAt;
   private long lastSequence;
   private int failingWrites;
 
@@ -154,11 +155,17 @@ public final class Node {
     stopped = false;
     lastSequence = 0;
     starts++;
+    startedAt = clock;
     InitialState start = disk().recover();
     memory = disk().log().copy();
     machine = new RecordingMachine(disk().snapshot());
     core = new RaftCore(GroupId.FIRST, id, setup.config().coreOptions(), start, random, clock);
     return core;
+  }
+
+  /** Returns for how long the node stays unconfirmed if no leader confirms it. */
+  public long restOfRestartWait() {
+    return Math.max(0, startedAt + setup.config().restartWait() - clock);
   }
 
   /** Returns how often the node has started. */

@@ -44,6 +44,9 @@ public final class NodeConfig {
   /** The node stores the log and votes, but has no state machine. The default is false. */
   public boolean witness;
 
+  /** Longest wait after a restart. The default is 0, or six election timeouts in production. */
+  public @Nullable Long restartWait;
+
   public int maxInflight = 64;
   public int maxBatch = 64;
 
@@ -67,9 +70,15 @@ public final class NodeConfig {
         options.maxWriteStall = Long.MAX_VALUE / 4;
         options.waitsForSlowVotes = false;
       }
+      options.restartWait = restartWait();
       options.relayFrom = copyFrom;
       options.witness = witness;
     });
+  }
+
+  /** Returns for how long the node stays unconfirmed after a start. */
+  public long restartWait() {
+    return restartWait != null ? restartWait : production ? 6 * election : 0;
   }
 
   /** Returns the configuration with this node's choice of {@link #autoLeave}. */

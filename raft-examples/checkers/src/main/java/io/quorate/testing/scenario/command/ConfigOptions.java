@@ -23,6 +23,7 @@ final class ConfigOptions {
       option("stickiness", ValueKinds.ON_OFF, (config, on) -> config.stickiness = on),
       option("election", ValueKinds.DURATION, (config, nanos) -> config.election = nanos),
       option("timeout", ValueKinds.DURATION, (config, nanos) -> config.timeout = nanos),
+      option("restart-wait", ValueKinds.DURATION, (config, nanos) -> config.restartWait = nanos),
       option("seed", ValueKinds.NUMBER, (config, seed) -> config.seed = seed),
       option("heartbeat", ValueKinds.DURATION, (config, nanos) -> config.heartbeat = nanos),
       option("lease", ValueKinds.ON_OFF, (config, on) -> config.lease = on),

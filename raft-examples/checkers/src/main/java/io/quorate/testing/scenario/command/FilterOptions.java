@@ -27,6 +27,10 @@ public final class FilterOptions {
           "InstallSnapshotResponse",
           "CopyEntries",
           "CopiedEntries",
+          "Call",
+          "WakeUp",
+          "Removed",
+          "Replaced",
           "ReadIndex",
           "ReadIndexResponse",
           "TimeoutNow"));
