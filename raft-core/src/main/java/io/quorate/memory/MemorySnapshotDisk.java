@@ -60,6 +60,17 @@ public final class MemorySnapshotDisk {
     published(group, snapshot)[Math.toIntExact(offset)] ^= 4;
   }
 
+  /** Returns another disk with the published snapshots and the digests of this one. */
+  public synchronized MemorySnapshotDisk copy() {
+    MemorySnapshotDisk copy = new MemorySnapshotDisk();
+    groups.forEach((group, snapshots) -> {
+      snapshots.published.forEach(
+          (snapshot, bytes) -> copy.publish(group, snapshot, bytes.clone()));
+      copy.storeDigests(group, snapshots.digests);
+    });
+    return copy;
+  }
+
   /**
    * Simulates a crash of the process that uses this disk. Unpublished snapshots are lost, except
    * for the saved part of a snapshot that a leader was sending.

@@ -42,6 +42,7 @@ class ThrowingCommandsTest {
     final Set<Long> numbers = new HashSet<>();
     final List<Long> staged = new ArrayList<>();
     final StringBuilder reason = new StringBuilder();
+
     @SuppressWarnings("UnusedVariable") // Only the tools look at it.
     long total;
 

@@ -17,6 +17,11 @@ public interface DiskObserver {
   /** Called before a process reads entries. */
   default void reading() {}
 
+  /** Returns the wall clock of the server. */
+  default long clockMillis() {
+    return 0;
+  }
+
   /** Called when a fault of {@link SimulatedDisk#PENDING_FAULTS} happens. */
   default void faultHappened(String kind) {}
 }

@@ -9,6 +9,7 @@ import io.quorate.model.RecoveredLog;
 import io.quorate.spi.LogWrite;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -70,6 +71,22 @@ final class ExpectedLog {
 
   ExpectedLog(DiskObserver observer) {
     this.observer = observer;
+  }
+
+  /** Creates the expectation for a log that already has these contents. */
+  ExpectedLog(DiskObserver observer, LogContents contents) {
+    this(observer);
+    List<LogWrite> batch = new ArrayList<>();
+    contents
+        .logs()
+        .forEach((group, log) -> batch.add(new LogWrite(
+            group,
+            log.hardState(),
+            log.base(),
+            0,
+            contents.entries().getOrDefault(group, List.of()))));
+    List.of(durable, earlier, earliest).forEach(new Change(batch, contents.facts(), null)::apply);
+    groups.addAll(contents.logs().keySet());
   }
 
   void begin(Change change) {

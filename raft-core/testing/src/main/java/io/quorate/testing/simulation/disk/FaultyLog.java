@@ -18,8 +18,8 @@ final class FaultyLog {
 
   private final SimulatedDisk disk;
   private final DiskObserver observer;
-  private final Directory files = new Directory();
-  private final ExpectedLog expected;
+  private Directory files = new Directory();
+  private ExpectedLog expected;
   private final SplittableRandom random = new SplittableRandom(0);
 
   /** A process has opened the log since the last crash. */
@@ -108,6 +108,19 @@ final class FaultyLog {
     } catch (IOException _) {
       // The next process gets the same exception.
     }
+  }
+
+  Directory copy() {
+    return files.copy();
+  }
+
+  /** Replaces the files, and expects from now on only what they contain. */
+  void replace(Directory others) throws IOException {
+    ProcessFiles copy = new ProcessFiles(disk, others.copy());
+    try (SegmentLog log = SegmentLog.open(copy, SEGMENT_BYTES, new SplittableRandom(1))) {
+      expected = new ExpectedLog(observer, LogContents.read(log, expected.groups()));
+    }
+    files = others;
   }
 
   /** Records that the bytes may differ from what was written. */

@@ -24,6 +24,9 @@ final class FileContent implements Unsynced {
   /** Sectors that the next sync writes. */
   private final BitSet dirty = new BitSet();
 
+  private int lastWriteAt;
+  private int lastWriteBytes;
+
   int size() {
     return size;
   }
@@ -48,6 +51,8 @@ final class FileContent implements Unsynced {
     }
     source.get(cached, position, count);
     size = Math.max(size, end);
+    lastWriteAt = position;
+    lastWriteBytes = count;
     dirty.set(position / SECTOR_BYTES, (end - 1) / SECTOR_BYTES + 1);
   }
 
@@ -134,6 +139,11 @@ final class FileContent implements Unsynced {
     durable[at] ^= (byte) (1 << bit % 8);
   }
 
+  /** Flips the bit at this relative position, from 0 to 1, among the bytes of the last write. */
+  void flipInLastWrite(double where) {
+    flip(0, 8 * lastWriteAt + (int) (8 * lastWriteBytes * where));
+  }
+
   /** Returns a synced file with the bytes that the system returns. */
   FileContent copy() {
     FileContent copy = new FileContent();
@@ -141,6 +151,8 @@ final class FileContent implements Unsynced {
     copy.durable = cached.clone();
     copy.size = size;
     copy.durableSize = size;
+    copy.lastWriteAt = lastWriteAt;
+    copy.lastWriteBytes = lastWriteBytes;
     return copy;
   }
 }

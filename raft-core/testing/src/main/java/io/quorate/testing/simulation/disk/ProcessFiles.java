@@ -139,6 +139,11 @@ final class ProcessFiles implements LogFiles {
   }
 
   @Override
+  public long clockMillis() {
+    return disk.observer.clockMillis();
+  }
+
+  @Override
   public String path(String name) {
     return "disk/" + name;
   }

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.simulation.disk;
 
+import static java.util.Objects.requireNonNull;
+
+import io.quorate.log.files.AcknowledgedMark;
+import io.quorate.log.files.SegmentName;
 import io.quorate.memory.MemorySnapshotDisk;
 import io.quorate.memory.MemorySnapshotStore;
 import io.quorate.model.GroupId;
@@ -43,15 +47,17 @@ public final class SimulatedDisk {
   /** Size from which a segment of the log is full. */
   public static final int SEGMENT_BYTES = FaultyLog.SEGMENT_BYTES;
 
+  final DiskObserver observer;
   private final PendingFaults faults;
   private final FaultyLog log;
-  private final MemorySnapshotDisk snapshots = new MemorySnapshotDisk();
+  private MemorySnapshotDisk snapshots = new MemorySnapshotDisk();
   private @Nullable SimulatedLogStorage logUser;
   private @Nullable SimulatedSnapshotStore snapshotUser;
   private long snapshotBytesWritten;
 
   /** Creates an empty disk. */
   public SimulatedDisk(DiskObserver observer) {
+    this.observer = observer;
     log = new FaultyLog(this, observer);
     faults = new PendingFaults(observer::faultHappened);
   }
@@ -217,6 +223,35 @@ public final class SimulatedDisk {
    */
   public void loseNextWrite() {
     faults.loseWrite();
+  }
+
+  /** The log and the snapshots at one moment, as in a snapshot of the volume. */
+  public final class Copy {
+    private final Directory files = log.copy();
+    private final MemorySnapshotDisk stored = snapshots.copy();
+
+    /** Replaces the content of the disk, which no process may use, by this copy. */
+    public void restore() throws IOException {
+      log.replace(files);
+      snapshots = stored;
+    }
+
+    /**
+     * Flips a bit of the disk's last batch, and restores only the mark of acknowledged batches, as
+     * a power failure can. The log then takes that batch for a torn write.
+     *
+     * @param where position in the batch, from 0 to 1, exclusively
+     * @throws IOException if the log would not open any more; the disk is then unchanged
+     */
+    public void damageLastBatch(double where) throws IOException {
+      Directory damaged = log.copy();
+      FileContent mark = requireNonNull(files.find(AcknowledgedMark.FILE));
+      damaged.change(names -> names.put(AcknowledgedMark.FILE, mark));
+      damaged.sync();
+      String newest = SegmentName.among(damaged.names()).getLast().toString();
+      requireNonNull(damaged.find(newest)).flipInLastWrite(where);
+      log.replace(damaged);
+    }
   }
 
   /** Cancels all faults that have not happened yet, and frees space. */

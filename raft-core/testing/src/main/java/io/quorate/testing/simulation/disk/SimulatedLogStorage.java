@@ -10,6 +10,7 @@ import io.quorate.spi.LogStorage;
 import io.quorate.spi.LogWrite;
 import io.quorate.testing.simulation.disk.ExpectedLog.Change;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -102,6 +103,11 @@ final class SimulatedLogStorage implements LogStorage {
       throw e;
     }
     expected.commit();
+  }
+
+  @Override
+  public Optional<Instant> tornWriteAt() {
+    return log.tornWriteAt();
   }
 
   @Override

@@ -81,7 +81,13 @@ public final class Healing<C, R, S extends StateMachine<C, R>> {
       new SmallDiskDrill<>(world, new HealthyCluster<>(world, world.group(), down)).run();
     }
     try {
-      loseServersForGood(cluster);
+      HealthyCluster<C, R, S> rest = loseServersForGood(cluster);
+      // The mark of a restarted voter is part of its pre-vote, and the old form lacks it.
+      if (settings.has(RunFeature.FORGETFUL_VOTER)
+          && settings.preVote()
+          && !settings.has(RunFeature.OLD_FORMS)) {
+        new ForgetfulVoterDrill<>(world, rest, down).run();
+      }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -135,20 +141,21 @@ public final class Healing<C, R, S extends StateMachine<C, R>> {
 
   /**
    * Runs the drills that end the further groups. The backup is older than a forced configuration.
+   * Returns the cluster that remains.
    */
-  private void loseServersForGood(HealthyCluster<C, R, S> cluster) throws IOException {
+  private HealthyCluster<C, R, S> loseServersForGood(HealthyCluster<C, R, S> cluster)
+      throws IOException {
     if (!settings.preVote()) {
-      return;
+      return cluster;
     }
     SplittableRandom random = new SplittableRandom(settings.seed());
     if (settings.has(RunFeature.RESTORE) && hasSnapshots(cluster)) {
       try (RestoreDrill<C, R, S> drill = new RestoreDrill<>(world, random)) {
         Backup backup = drill.backUp(cluster);
-        repeatKey(drill.restore(force(cluster, random), backup));
+        return repeatKey(drill.restore(force(cluster, random), backup));
       }
-    } else {
-      force(cluster, random);
     }
+    return force(cluster, random);
   }
 
   private boolean hasSnapshots(HealthyCluster<C, R, S> cluster) {
@@ -161,15 +168,14 @@ public final class Healing<C, R, S extends StateMachine<C, R>> {
     if (!settings.has(RunFeature.FORCED_CONFIGURATION)) {
       return cluster;
     }
-    HealthyCluster<C, R, S> rest = new ForceDrill<>(world, random).run(cluster);
-    repeatKey(rest);
-    return rest;
+    return repeatKey(new ForceDrill<>(world, random).run(cluster));
   }
 
-  private void repeatKey(HealthyCluster<C, R, S> cluster) {
+  private HealthyCluster<C, R, S> repeatKey(HealthyCluster<C, R, S> cluster) {
     if (settings.has(RunFeature.IDEMPOTENCY_KEYS) && settings.preVote()) {
       new KeyDrill<>(world, cluster).run();
     }
+    return cluster;
   }
 
   private void heal() {

@@ -96,14 +96,29 @@ public final class HealthyCluster<C, R, S extends StateMachine<C, R>> {
       }
       long decided = operator.lastDecided();
       operator.act();
-      if (operator.lastDecided() > decided) {
-        until = world.now() + nanos; // Any number of commands may need a decision, one by one.
+      // Any number of commands may need a decision, one by one.
+      if (operator.lastDecided() > decided || mayWaitForMissingVoter()) {
+        until = world.now() + nanos;
       }
       if (!settings.timers() && group.leader() == null) {
         campaign();
       }
     }
     return condition.getAsBoolean();
+  }
+
+  /**
+   * Returns whether an election may wait for minutes, because one voter has dropped a torn write
+   * and another one is down. The bounds have room for the short wait after any other start.
+   */
+  private boolean mayWaitForMissingVoter() {
+    return group.leader() == null
+        && group.diskLossBudget().possibleConfigurations().stream()
+            .map(each -> servers.all().stream()
+                .filter(server -> each.isVoter(server.id()))
+                .toList())
+            .anyMatch(voters -> voters.stream().anyMatch(Server::isInLongWait)
+                && !voters.stream().allMatch(Server::serves));
   }
 
   private void campaign() {

@@ -106,6 +106,8 @@ public enum RunFeature {
 
   /** Links lose the acknowledgements of entries, and nothing else. */
   LOST_ACKNOWLEDGEMENTS(6, AcknowledgementScripts::draw),
+  /** A voter returns with an older copy of its disk, or with a damaged last batch. */
+  FORGETFUL_VOTER(2),
 
   /** One server speaks the forms of the last release. */
   OLD_FORMS(4),

@@ -88,7 +88,7 @@ public final class WallClock {
     return new SplittableRandom(seed + jumps).nextLong(-largest, largest);
   }
 
-  boolean isRight() {
+  public boolean isRight() {
     return isRight;
   }
 }

@@ -13,12 +13,16 @@ import io.quorate.testing.simulation.machine.ObservedMachine;
 import io.quorate.testing.simulation.machine.StateMachineHost;
 import io.quorate.testing.simulation.time.Clock;
 import io.quorate.testing.simulation.time.SimulatedWorkers;
+import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** One server of a simulated cluster through all of its lives. */
 public final class Server<C, R, S extends StateMachine<C, R>> implements StateMachineHost {
+  private static final long LONG_WAIT_MILLIS = TimeUnit.MINUTES.toMillis(5);
+
   private final NodeId id;
   private final Clock clock;
   private SimulatedDisk disk;
@@ -36,6 +40,7 @@ public final class Server<C, R, S extends StateMachine<C, R>> implements StateMa
   private boolean diskLost;
   private boolean mayStop;
   private int lifeNumber;
+  private long longWaitEnd;
 
   Server(NodeId id, Clock clock, SimulatedDisk disk, StartMode startMode, RaftConfig config) {
     this.id = id;
@@ -115,6 +120,16 @@ public final class Server<C, R, S extends StateMachine<C, R>> implements StateMa
   void beginLife(SimulatedWorkers newWorkers) {
     lifeNumber++;
     workers = newWorkers;
+  }
+
+  void onLogOpened(Instant tornWriteAt) {
+    long passed = Math.max(0, clock.wallClock().millis() - tornWriteAt.toEpochMilli());
+    longWaitEnd = clock.nanoTime() + TimeUnit.MILLISECONDS.toNanos(LONG_WAIT_MILLIS - passed);
+  }
+
+  /** Returns whether the server runs, and has dropped a torn write less than five minutes ago. */
+  public boolean isInLongWait() {
+    return !isDown() && clock.nanoTime() < longWaitEnd;
   }
 
   /** Returns the process that runs the replicas, or null if the server is down. */

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.simulation.world;
 
+import static java.util.Objects.requireNonNull;
+
 import io.quorate.RaftConfig;
 import io.quorate.StateMachine;
 import io.quorate.model.ClusterConfiguration;
@@ -33,6 +35,7 @@ import io.quorate.testing.simulation.time.SimulatedWorkers;
 import io.quorate.testing.simulation.time.VirtualTime;
 import io.quorate.testing.simulation.time.WallClock;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -345,6 +348,7 @@ public final class SimulatedServers<C, R, S extends StateMachine<C, R>> {
       Server<C, R, S> server, SimulatedWorkers workers, SplittableRandom random)
       throws IOException {
     LogStorage storage = server.disk().openLog();
+    server.onLogOpened(storage.tornWriteAt().orElse(Instant.EPOCH));
     SnapshotStore snapshots = server.disk().openSnapshots();
     ServerResources resources =
         new ServerResources(network.transport(server.id()), storage, snapshots);
@@ -369,6 +373,11 @@ public final class SimulatedServers<C, R, S extends StateMachine<C, R>> {
       @Override
       public void reading() {
         Optional.ofNullable(servers.get(server)).ifPresent(Server::onCall);
+      }
+
+      @Override
+      public long clockMillis() {
+        return requireNonNull(servers.get(server)).clock().wallClock().millis();
       }
 
       @Override
