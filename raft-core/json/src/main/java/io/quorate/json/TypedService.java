@@ -164,7 +164,10 @@ public final class TypedService<S> {
     return new TypedService<>(empty, state, commands, queries, changed);
   }
 
-  /** Gives the state timers, with the two methods of a {@link io.quorate.TimedStateMachine}. */
+  /**
+   * Gives the state timers, with the two methods of a {@link io.quorate.TimedStateMachine}. A call
+   * that throws stops no server: it is rolled back, and tried again after a pause.
+   */
   public TypedService<S> withTimers(
       Function<S, @Nullable Instant> nextDeadline, BiConsumer<S, Instant> onTime) {
     requireNonNull(onTime, "onTime");

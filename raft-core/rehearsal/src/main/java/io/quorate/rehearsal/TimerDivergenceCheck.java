@@ -38,8 +38,9 @@ final class TimerDivergenceCheck {
       return difference;
     }
     List<LoggedCommand> times = releasePair.read(index).stream()
-        .map(entry ->
-            entry.reachesApply() ? LoggedCommand.timeOnly(entry.place(), entry.time()) : entry)
+        .map(entry -> entry.reachesApply()
+            ? LoggedCommand.timeOnly(entry.place(), entry.time()).withTimerCalls(entry.timerCalls())
+            : entry)
         .toList();
     if (times.isEmpty()) {
       return difference;

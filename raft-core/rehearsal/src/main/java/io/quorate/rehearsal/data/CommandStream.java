@@ -7,15 +7,18 @@ import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;
+import io.quorate.model.internal.CommandOutcome;
 import io.quorate.rehearsal.driver.LoggedCommand;
 import io.quorate.rehearsal.driver.Place;
 import io.quorate.runtime.apply.SessionReplay;
 import io.quorate.session.KeyedCommand;
 import io.quorate.session.LogRules;
 import io.quorate.session.SessionTable;
+import io.quorate.session.TimerPause;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +31,7 @@ public final class CommandStream {
   private final @Nullable GroupLog log;
   private final SessionTable sessions;
   private final Set<Long> failed;
+  private final Map<Long, CommandOutcome> outcomes;
   private final @Nullable SyntheticSuffix suffix;
   private Place place;
   private long time;
@@ -37,6 +41,7 @@ public final class CommandStream {
     this.suffix = suffix;
     this.sessions = SessionTable.fromBytes(origin.sessions());
     this.failed = log == null ? Set.of() : log.failedCommands();
+    this.outcomes = log == null ? Map.of() : log.outcomes();
     this.place = origin.place();
     this.time = origin.metadata().time();
   }
@@ -67,7 +72,9 @@ public final class CommandStream {
     while (place.index() < through) {
       Bytes command = suffix.commands().get((int) (place.index() - suffix.logEnd()));
       place = place.next().withVersion(suffix.version());
-      commands.add(new LoggedCommand(place, time, command));
+      TimerPause pause = sessions.timerPause();
+      int calls = pause != null && time < pause.until() ? 0 : CommandOutcome.ALL_CALLS;
+      commands.add(new LoggedCommand(place, time, command).withTimerCalls(calls));
     }
     return commands;
   }
@@ -79,6 +86,9 @@ public final class CommandStream {
       int version = entry.kind() == EntryKind.CONFIGURATION
           ? Math.max(place.version(), ClusterConfiguration.fromBytes(payload).version())
           : place.version();
+      CommandOutcome outcome = outcomes.get(entry.index());
+      int calls = sessions.timerCallsBefore(entry, outcome);
+      sessions.afterTimers(entry, outcome);
       boolean isApplied = SessionReplay.pass(sessions, entry, failed.contains(entry.index()));
       LogRules rules = sessions.rules();
       place = new Place(entry.index(), entry.term(), version, rules.secret());
@@ -89,12 +99,13 @@ public final class CommandStream {
             time,
             KeyedCommand.commandIn(entry),
             /* reachesApply= */ true,
-            KeyedCommand.isIn(entry)));
+            KeyedCommand.isIn(entry),
+            calls));
       } else if (rules.haveJustBegun()) {
         commands.add(new LoggedCommand(
-            place, time, rules.state(), /* reachesApply= */ false, /* hasKey= */ false));
+            place, time, rules.state(), /* reachesApply= */ false, /* hasKey= */ false, calls));
       } else if (!LogRules.isPart(entry)) {
-        commands.add(LoggedCommand.timeOnly(place, time));
+        commands.add(LoggedCommand.timeOnly(place, time).withTimerCalls(calls));
       }
     }
     sessions.forgetSkipped(place.index());

@@ -108,15 +108,20 @@ record GroupLog(Source source, GroupId group, RecoveredLog log) {
     return there.withCluster(ClusterNumber.UNKNOWN).equals(backup.configuration());
   }
 
+  /** Returns the outcomes by the indexes of their entries. The first one of an entry counts. */
+  Map<Long, CommandOutcome> outcomes() {
+    Map<Long, CommandOutcome> outcomes = new HashMap<>();
+    log.controlEntries().stream()
+        .filter(CommandOutcome::isIn)
+        .map(CommandOutcome::of)
+        .forEach(outcome -> outcomes.putIfAbsent(outcome.index(), outcome));
+    return outcomes;
+  }
+
   /** Returns the commands that a server with this log would leave out. */
   Set<Long> failedCommands() {
     Map<Long, Boolean> hasFailed = new HashMap<>();
-    for (LogEntry entry : log.controlEntries()) {
-      if (entry.kind() == EntryKind.OUTCOME) {
-        CommandOutcome outcome = CommandOutcome.fromBytes(entry.payload());
-        hasFailed.putIfAbsent(outcome.index(), outcome.failed());
-      }
-    }
+    outcomes().forEach((index, outcome) -> hasFailed.put(index, outcome.failsCommand()));
     hasFailed.putIfAbsent(log.hardState().failedIndex(), true);
     hasFailed.values().removeIf(failed -> !failed);
     return hasFailed.keySet();

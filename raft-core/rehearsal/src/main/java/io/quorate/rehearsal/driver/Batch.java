@@ -123,8 +123,9 @@ final class Batch {
       }
       result = replica.apply(command, decoded);
     } catch (Throwable e) {
-      boolean stops =
-          !(e instanceof Exception failure) || (isDecoded && replica.isFaultOfServer(failure));
+      boolean stops = e instanceof Exception failure
+          ? isDecoded && replica.isFaultOfServer(failure)
+          : replica.isStoppedBy(e);
       String how = isDecoded ? "throws " : "cannot decode it: ";
       described.append((stops ? "stops its server with " : how) + Driver.describe(e));
       return new Outcome(stops ? Outcome.Kind.BROKEN : Outcome.Kind.FAILED, 0);

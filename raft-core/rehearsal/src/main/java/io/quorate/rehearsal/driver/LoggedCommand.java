@@ -2,6 +2,7 @@
 package io.quorate.rehearsal.driver;
 
 import io.quorate.model.Bytes;
+import io.quorate.model.internal.CommandOutcome;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -12,9 +13,15 @@ import java.io.IOException;
  * @param bytes the command, or the deflated state with which the current rules begin here
  * @param reachesApply false for any other entry, whose time can only fire timers
  * @param hasKey whether it was proposed with an idempotency key
+ * @param timerCalls how many calls of timers may precede it, which a failed timer limits
  */
 public record LoggedCommand(
-    Place place, long time, Bytes bytes, boolean reachesApply, boolean hasKey) {
+    Place place, long time, Bytes bytes, boolean reachesApply, boolean hasKey, int timerCalls) {
+
+  /** Creates an entry whose timers have not failed. */
+  public LoggedCommand(Place place, long time, Bytes bytes, boolean reachesApply, boolean hasKey) {
+    this(place, time, bytes, reachesApply, hasKey, CommandOutcome.ALL_CALLS);
+  }
 
   /** Creates a command without a key that reaches {@code apply}. */
   public LoggedCommand(Place place, long time, Bytes bytes) {
@@ -24,6 +31,11 @@ public record LoggedCommand(
   /** Returns an entry that does not reach {@code apply}. */
   public static LoggedCommand timeOnly(Place place, long time) {
     return new LoggedCommand(place, time, Bytes.EMPTY, false, false);
+  }
+
+  /** Returns the same entry after at most so many calls of timers. */
+  public LoggedCommand withTimerCalls(int calls) {
+    return new LoggedCommand(place, time, bytes, reachesApply, hasKey, calls);
   }
 
   public long index() {
@@ -36,11 +48,17 @@ public record LoggedCommand(
     writeBytes(bytes, out);
     out.writeBoolean(reachesApply);
     out.writeBoolean(hasKey);
+    out.writeInt(timerCalls);
   }
 
   static LoggedCommand read(DataInput in) throws IOException {
     return new LoggedCommand(
-        Place.read(in), in.readLong(), readBytes(in), in.readBoolean(), in.readBoolean());
+        Place.read(in),
+        in.readLong(),
+        readBytes(in),
+        in.readBoolean(),
+        in.readBoolean(),
+        in.readInt());
   }
 
   public static void writeBytes(Bytes bytes, DataOutput out) throws IOException {

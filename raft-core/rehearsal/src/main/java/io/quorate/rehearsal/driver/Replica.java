@@ -7,6 +7,8 @@ import io.quorate.StateMachine;
 import io.quorate.StatePosition;
 import io.quorate.TimedStateMachine;
 import io.quorate.model.Bytes;
+import io.quorate.model.internal.CommandOutcome;
+import io.quorate.runtime.apply.Attempts;
 import io.quorate.runtime.apply.Timers;
 import io.quorate.runtime.hook.StateMachineHooks;
 import io.quorate.runtime.hook.StrictChecks;
@@ -118,6 +120,10 @@ final class Replica {
     if (!(machine instanceof TimedStateMachine<?, ?> timed)) {
       return;
     }
+    if (entry.timerCalls() != CommandOutcome.ALL_CALLS) {
+      fireUpToFailedTimer(entry);
+      return;
+    }
     Instant now = Instant.ofEpochMilli(entry.time());
     Instant latest = null;
     int unmoved = 0;
@@ -140,6 +146,25 @@ final class Replica {
         return null;
       });
     }
+  }
+
+  private void fireUpToFailedTimer(LoggedCommand entry) {
+    if (!HAS_STRICT_CHECKS) {
+      throw new IllegalStateException("preview 10 cannot pass a timer that counts as failed");
+    }
+    Timers timers = new Timers(machine);
+    replay("its timer", () -> {
+      timers.advanceTo(entry.time(), entry.timerCalls());
+      return null;
+    });
+    timerCalls += timers.calls();
+  }
+
+  /** Returns whether this error of a command stops a server. */
+  boolean isStoppedBy(Throwable error) {
+    return !HAS_STRICT_CHECKS
+        || !StateMachineHooks.isTransactional(machine)
+        || !Attempts.isOfInput(error);
   }
 
   @Nullable

@@ -10,6 +10,7 @@ import io.quorate.model.HardState;
 import io.quorate.model.LogEntry;
 import io.quorate.model.NodeId;
 import io.quorate.model.SnapshotMetadata;
+import io.quorate.model.internal.CommandOutcome;
 import io.quorate.spi.LogWrite;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -132,6 +133,11 @@ final class RandomWrites {
     byte[] payload = new byte[chance(20) ? 40_000 : random.nextInt(60)];
     for (int i = 0; i < payload.length; i += 7) {
       payload[i] = (byte) random.nextInt();
+    }
+    if (kind == EntryKind.EXTENSION && payload.length % 2 == 1) {
+      // Only some entries of this kind are control entries.
+      var timer = new CommandOutcome.FailedTimer(payload.length, "a bad record", false);
+      return new CommandOutcome(1, true, "", timer).toBytes();
     }
     return Bytes.wrap(payload);
   }
