@@ -130,12 +130,17 @@ final class FailedCommandAgreement {
   /**
    * Returns the followers that may have applied the command, and acknowledged it or a later one. A
    * follower that must learn the outcome of an earlier command also gets the entries before that.
+   * After a timer, all followers with callers count: preview 10 stops only at the timer's outcome,
+   * and acknowledges the commands before it.
    */
   private static List<Progress> mayHaveAcknowledged(FailedCommandVote vote) {
+    long index = vote.failed().index();
+    boolean isTimer = vote.failed().outcome().timer() != null;
     return vote.leader()
         .senders()
-        .filter(
-            follower -> follower.forwarded.mayBeAcknowledgedFrom(vote.failed().index()))
+        .filter(follower -> isTimer
+            ? follower.commit.awaits(index)
+            : follower.forwarded.mayBeAcknowledgedFrom(index))
         .filter(follower -> !vote.hasFailed(follower.id))
         .toList();
   }

@@ -240,6 +240,20 @@ class FurtherAttemptsTest {
   }
 
   @Test
+  @DisplayName("a doubtful failure of a timer yields to any follower with callers")
+  void timerAndCallers() {
+    Server server = leader(timer(0, false), LENIENT);
+    server.step(new Input.Proposals(List.of(new Server.Forwarded(Bytes.utf8("z"), C))));
+    server.settle();
+    server.receiveReport(C, 3, new FollowerReport(1, 0, false, 0, T));
+    server.receiveReport(B, 3, FAILS);
+    assertThat(appended(server.settle())).isEmpty();
+
+    server.receiveReport(C, 3, new FollowerReport(2, 0, false, 0, T));
+    assertThat(appended(server.settle())).map(CommandOutcome::of).containsExactly(APPLIED);
+  }
+
+  @Test
   @DisplayName("a server that fails because it contains a failed entry waits for a snapshot")
   void failsInWrongState() {
     Server server = follower(FAILED, null);
