@@ -36,7 +36,7 @@ public final class CommandLines {
   }
 
   static String commandOf(String fact) {
-    return fact.substring(0, fact.indexOf(": "));
+    return fact.split(": ", -1)[0];
   }
 
   private static void describe(String name, CommandSpec command, Set<String> facts) {

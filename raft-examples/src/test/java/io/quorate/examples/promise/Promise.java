@@ -23,8 +23,12 @@ public record Promise(String module, String list) {
    * Like {@link #check}, but also fails if a command of that release demands a further argument.
    */
   public void checkCommandLine(Collection<String> today) throws IOException {
-    check(today);
     DocumentedNames names = DocumentedNames.ofLastRelease();
+    // The options of a removed command end with it, and need no steps of their own.
+    new Frozen(module, list).assertNamesKept(today, fact -> {
+      String command = CommandLines.commandOf(fact);
+      return CommandLines.isDemand(fact) || (!today.contains(command) && names.mayEnd(command));
+    });
     for (Path file : new Frozen(module, list).files()) {
       List<String> frozen = Files.readAllLines(file);
       List<String> demands = today.stream()
