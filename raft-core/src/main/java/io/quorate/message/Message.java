@@ -15,7 +15,12 @@ import io.quorate.model.NodeId;
  * alike.
  */
 public sealed interface Message
-    permits CoreMessage, ForwardingMessage, SnapshotChunk, SnapshotChunkResponse, ServerMessage {
+    permits CoreMessage,
+        ForwardingMessage,
+        SnapshotChunk,
+        SnapshotChunkResponse,
+        ServerMessage,
+        Preview10.Old {
   /**
    * Largest term, index or other count in a message. The core adds to these numbers, and the sums
    * must fit into a long. So a transport drops messages with larger numbers.

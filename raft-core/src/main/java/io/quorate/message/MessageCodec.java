@@ -13,10 +13,10 @@ import io.quorate.model.Bytes;
  * receiver.receive(MessageCodec.decode(Bytes.wrap(received)));
  * }</pre>
  *
- * <p>The last and the next release read these bytes, and write bytes that this release reads. They
- * contain neither their own size nor a checksum, and they do not prove who has sent them. So the
- * transport must frame them, limit their size, protect them from damage, and compare
- * {@link Message#from} with the server at the other end.
+ * <p>The bytes also suit members of the last and the next release, except for a few messages before
+ * a server has heard such a member. They contain neither their own size nor a checksum, and they do
+ * not prove who has sent them. So the transport must frame them, limit their size, protect them
+ * from damage, and compare {@link Message#from} with the server at the other end.
  *
  * <p>Any thread may call these methods.
  */
@@ -25,7 +25,9 @@ public final class MessageCodec {
 
   /** Returns the bytes of a message that a server has given to its transport. */
   public static Bytes encode(Message message) {
-    return Preview10.encodeForBoth(message);
+    return message instanceof Preview10.Old
+        ? Preview10.encode(message)
+        : MessageEncoder.encode(message);
   }
 
   /**

@@ -79,6 +79,7 @@ public class MessageEncoder {
 
   void put(Message message) {
     switch (message) {
+      case Preview10.Old old -> put(old.message()); // Netty knows better from its handshake.
       case PreVote request -> head(MessageType.PRE_VOTE, request).id(request.last());
       case PreVoteResponse response ->
         head(MessageType.PRE_VOTE_RESPONSE, response)

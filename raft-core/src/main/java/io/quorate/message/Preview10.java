@@ -26,12 +26,14 @@ import io.quorate.model.Fork;
 import io.quorate.model.GroupId;
 import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
-import io.quorate.wire.Envelope;
 import io.quorate.wire.Fields;
 import io.quorate.wire.WireReader;
 import io.quorate.wire.WireWriter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,26 +41,31 @@ import org.jspecify.annotations.Nullable;
  * has fewer types: it folds marks into numbers, gives some values a second meaning, and wraps the
  * other messages in an {@link Extension}.
  *
- * <p>Netty learns a member's version in the handshake, and {@code ByteTransport} from its pings.
- * {@link MessageCodec} cannot know it, so it always writes the old form. If that loses anything,
- * the exact message goes along in a field that preview 10 skips.
+ * <p>Netty learns a member's version in its handshake. Other transports have none, so each server
+ * has one instance of this class in front of its transport. That marks the messages to a member as
+ * {@link Old} while the member's own messages are, and {@link MessageCodec} then writes the old
+ * form.
  *
  * <p>The next release deletes this class, with its uses and what only they need:
  *
  * <ul>
- *   <li>the package {@code io.quorate.transport.netty.preview10} and {@code preview10.proto};
- *   <li>the frame types {@code OLD_MESSAGE} and {@code OLD_MESSAGES};
- *   <li>the class {@code Preview10Texts};
- *   <li>the tests whose names begin with "Preview10", and {@code messages-1.txt}.
+ *   <li>Netty's package {@code preview10}, {@code preview10.proto}, the frame types
+ *       {@code OLD_MESSAGE} and {@code OLD_MESSAGES}, {@code Frame.MAX_MESSAGE_HEADER_BYTES} and
+ *       {@code Connection.version};
+ *   <li>{@code Preview10Texts}, {@code AdminRequest.FinishUpgrade} and {@code WakeUp.diskId};
+ *   <li>the tests whose names begin with "Preview10", {@code messages-1.txt}, and the simulation's
+ *       {@code OLD_FORMS}.
  * </ul>
  */
 public final class Preview10 {
   private static final int OLD_FORMAT = 1;
   private static final int EXTENSION = 21;
-  private static final int EXACT_FIELD = 1;
 
   /** Bit of version 5 in a ping. Preview 10 also refuses a server that lacks one of the others. */
   private static final long VERSION_5 = 0x2_0000;
+
+  /** Bit of version 6, which preview 10 ignores. */
+  private static final long VERSION_6 = 0x8_0000;
 
   private static final long OLDER_FEATURES = 0x1_1C7F;
 
@@ -102,12 +109,86 @@ public final class Preview10 {
       GroupDataResponse.class,
       GROUP_DATA_RESPONSE);
 
-  private Preview10() {}
+  private final Set<NodeId> oldMembers = ConcurrentHashMap.newKeySet();
+
+  /** Members from which no ping and no answer has come since the last ping to them. */
+  private final Set<NodeId> silent = ConcurrentHashMap.newKeySet();
+
+  /** A message that has arrived in the old form, or must leave in it. */
+  public record Old(Message message) implements Message {
+    @Override
+    public LogId log() {
+      return message.log();
+    }
+
+    @Override
+    public NodeId from() {
+      return message.from();
+    }
+
+    @Override
+    public NodeId to() {
+      return message.to();
+    }
+
+    @Override
+    public long term() {
+      return message.term();
+    }
+
+    @Override
+    public long weight() {
+      return message.weight();
+    }
+  }
+
+  /** Notes the form of a message that has arrived. Any thread may call this method. */
+  public void onArrival(Message arrived) {
+    Message message = unwrap(arrived);
+    int protocol = message instanceof Ping ping
+        ? ping.protocol()
+        : message instanceof PingResponse response ? response.protocol() : 0;
+    if (protocol != 0) {
+      silent.remove(message.from());
+    }
+    if (protocol >= Ping.PROTOCOL) {
+      oldMembers.remove(message.from());
+    } else if (arrived instanceof Old) {
+      oldMembers.add(message.from());
+    }
+  }
+
+  /**
+   * Returns messages in the forms that their receivers read. An empty server of preview 10 never
+   * speaks first, so a silent member gets each ping in both forms. Any thread may call this method.
+   */
+  public List<Message> forTransport(List<Message> messages) {
+    if (oldMembers.isEmpty() && (messages.isEmpty() || !(messages.getFirst() instanceof Ping))) {
+      return messages; // A ping is sent alone.
+    }
+    List<Message> marked = new ArrayList<>();
+    for (Message message : messages) {
+      boolean isOld = oldMembers.contains(message.to());
+      marked.add(isOld ? new Old(message) : message);
+      if (message instanceof Ping && !silent.add(message.to())) {
+        marked.add(isOld ? message : new Old(message));
+      }
+    }
+    return marked;
+  }
+
+  /** Returns a message without the mark {@link Old}. */
+  public static Message unwrap(Message message) {
+    return message instanceof Old old ? old.message : message;
+  }
 
   /** The content of a message for which preview 10 has no type. */
   public record Extension(int kind, Bytes content) {
     /** Returns the extension for a {@linkplain #fold folded} message, or null if it needs none. */
     public static @Nullable Extension of(Message message) {
+      if (message instanceof AppendEntries || message instanceof AppendEntriesResponse) {
+        return null; // They are most messages, and need no buffer.
+      }
       OldEncoder old = new OldEncoder(new WireWriter(32));
       int kind = old.extension(message);
       return kind == 0 ? null : new Extension(kind, Fields.NONE.writeTo(old.out).toBytes());
@@ -124,7 +205,8 @@ public final class Preview10 {
   }
 
   /** Returns a message with the values that mean the same to preview 10, and without marks. */
-  public static Message fold(Message m) {
+  public static Message fold(Message message) {
+    Message m = unwrap(message);
     LogId log = m.log();
     if (m instanceof Call) {
       return new ReadIndex(log, m.from(), m.to(), m.term(), 0, 0);
@@ -205,44 +287,24 @@ public final class Preview10 {
         byPriority);
   }
 
-  /** Returns bytes that both releases read, and from which this one gets the exact message. */
-  public static Bytes encodeForBoth(Message message) {
-    boolean losesMeaning = message instanceof Ping
-        || message instanceof PingResponse
-        || (message instanceof PreVoteResponse response && response.unconfirmedNanos() > 0)
-        || !unfold(fold(message)).equals(message);
-    return encode(
-        message,
-        losesMeaning ? Fields.NONE.with(EXACT_FIELD, MessageEncoder.encode(message)) : Fields.NONE);
-  }
-
   /** Returns the bytes that preview 10 would write. */
   public static Bytes encode(Message message) {
-    return encode(message, Fields.NONE);
-  }
-
-  private static Bytes encode(Message message, Fields fields) {
-    WireWriter out = MessageEncoder.writerFor(message);
-    new OldEncoder(fields.isEmpty() ? out : out.putRest(Envelope.head(fields))).put(fold(message));
+    WireWriter out = MessageEncoder.writerFor(unwrap(message));
+    new OldEncoder(out).put(fold(message));
     return out.toBytes();
   }
 
-  /** Returns the message in the bytes of either release. */
+  /** Returns the message in the bytes of either release, as an {@link Old} if they are old. */
   public static Message decode(Bytes bytes) {
-    Envelope envelope = Envelope.open(bytes, MessageDecoder.SUBJECT);
-    WireReader in = new WireReader(envelope.content(), MessageDecoder.SUBJECT);
+    WireReader in = new WireReader(bytes, MessageDecoder.SUBJECT);
     if (in.getByte() != OLD_FORMAT) {
       return MessageDecoder.decode(bytes);
-    }
-    Bytes exact = envelope.fields().get(EXACT_FIELD);
-    if (exact != null) {
-      return MessageDecoder.decode(exact);
     }
     LogId log = new LogId(
         new GroupId(in.getLong()), new Fork(in.getLong(), new EntryId(count(in), count(in))));
     Message message = new OldDecoder(in, log, in.getNode(), in.getNode(), count(in)).get();
     in.end();
-    return unfold(message);
+    return new Old(unfold(message));
   }
 
   private static long count(WireReader in) {
@@ -341,7 +403,7 @@ public final class Preview10 {
     }
 
     private static long features(int protocol) {
-      return OLDER_FEATURES | (protocol < Ping.LAST_PROTOCOL ? 0 : VERSION_5);
+      return OLDER_FEATURES | (protocol >= 5 ? VERSION_5 : 0) | (protocol >= 6 ? VERSION_6 : 0);
     }
   }
 
@@ -416,7 +478,7 @@ public final class Preview10 {
     }
 
     private int protocol() {
-      return (in.getLong() & VERSION_5) == 0 ? Ping.LAST_PROTOCOL - 1 : Ping.LAST_PROTOCOL;
+      return 4 + Long.bitCount(in.getLong() & (VERSION_5 | VERSION_6));
     }
   }
 }

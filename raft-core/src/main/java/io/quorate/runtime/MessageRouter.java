@@ -5,6 +5,7 @@ import io.quorate.core.api.Input;
 import io.quorate.message.CoreMessage;
 import io.quorate.message.ForwardingMessage;
 import io.quorate.message.Message;
+import io.quorate.message.Preview10;
 import io.quorate.message.SeedReport;
 import io.quorate.message.ServerHeartbeat;
 import io.quorate.message.ServerMessage.GroupDataRequest;
@@ -44,6 +45,7 @@ final class MessageRouter implements Transport.Receiver {
   private final ServerNodes nodes;
   private final SharedLog log;
   private final MemberPings pings;
+  private final Preview10 lastRelease;
   private final ClientRequestRouter clients;
   private final BusyLinkReports busyLinks;
   private final CoalescedHeartbeat heartbeats;
@@ -61,6 +63,7 @@ final class MessageRouter implements Transport.Receiver {
     this.workers = parts.workers;
     this.log = parts.log;
     this.pings = parts.pings;
+    this.lastRelease = parts.sender.lastRelease();
     this.heartbeats = parts.heartbeat;
     this.waiting = waiting;
     this.groupData = groupData;
@@ -71,11 +74,22 @@ final class MessageRouter implements Transport.Receiver {
 
   @Override
   public void receive(Message message) {
+    lastRelease.onArrival(message);
+    route(Preview10.unwrap(message));
+  }
+
+  @Override
+  public void receive(List<Message> messages) {
+    workers.carry(() -> messages.forEach(this::receive));
+  }
+
+  private void route(Message message) {
     // A message for another server shows that some transport is wrong. This server can ignore it.
     if (!message.to().equals(self) || !pings.passes(message)) {
       return;
     }
     switch (message) {
+      case Preview10.Old _ -> {} // The mark is removed already.
       case SeedReport report -> {
         waiting.onReport(report);
         // Otherwise the transport speaks for a seed that has not started the group.
@@ -106,11 +120,6 @@ final class MessageRouter implements Transport.Receiver {
     if (node != null) {
       delivery.accept(node.inbox(), message);
     }
-  }
-
-  @Override
-  public void receive(List<Message> messages) {
-    workers.carry(() -> messages.forEach(this::receive));
   }
 
   @Override

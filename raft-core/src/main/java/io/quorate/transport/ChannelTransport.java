@@ -5,11 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.quorate.message.Message;
 import io.quorate.message.MessageCodec;
-import io.quorate.message.MessageEncoder;
-import io.quorate.message.Preview10;
 import io.quorate.message.SeedReport;
-import io.quorate.message.ServerMessage.Ping;
-import io.quorate.message.ServerMessage.PingResponse;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;
@@ -106,7 +102,7 @@ final class ChannelTransport implements Transport {
   public void send(List<Message> messages) {
     for (Message message : messages) {
       GroupGate gate = gates.get(message.group());
-      Bytes content = encode(message);
+      Bytes content = MessageCodec.encode(message);
       if (message.group().equals(GroupId.OF_SERVER)) {
         transmit(new Packet(
             Packet.MESSAGE, message.group(), self, message.to(), Packet.Credentials.NONE, content));
@@ -114,17 +110,6 @@ final class ChannelTransport implements Transport {
         transmit(gate.packet(Packet.MESSAGE, message.to(), content));
       }
     }
-  }
-
-  /**
-   * The receiver may have been rolled back, so pings always have a form that preview 10 answers.
-   */
-  private Bytes encode(Message message) {
-    Peer peer = peers.get(message.to());
-    boolean isPing = message instanceof Ping || message instanceof PingResponse;
-    return peer != null && peer.protocol >= Ping.PROTOCOL && !isPing
-        ? MessageEncoder.encode(message)
-        : Preview10.encodeForBoth(message);
   }
 
   private void transmit(Packet packet) {
@@ -182,11 +167,11 @@ final class ChannelTransport implements Transport {
             .forEach(seed -> answers.add(seed.hello(packet.from())));
       }
       if (!peer.isStranger(clock.getAsLong())) {
-        deliver(packet, peer);
+        deliver(packet);
       }
     } else if (gate != null && admits(gate, packet, peer, answers)) {
       peer.onAccepted(packet.group());
-      deliver(packet, peer);
+      deliver(packet);
     }
   }
 
@@ -246,7 +231,7 @@ final class ChannelTransport implements Transport {
     }
   }
 
-  private void deliver(Packet packet, Peer peer) {
+  private void deliver(Packet packet) {
     if (packet.type() != Packet.MESSAGE) {
       return;
     }
@@ -255,11 +240,6 @@ final class ChannelTransport implements Transport {
         || !message.to().equals(self)
         || !message.group().equals(packet.group())) {
       throw new IllegalArgumentException("its message names other servers or another group");
-    }
-    if (message instanceof Ping ping) {
-      peer.protocol = ping.protocol();
-    } else if (message instanceof PingResponse response) {
-      peer.protocol = response.protocol();
     }
     receiver.receive(message);
   }

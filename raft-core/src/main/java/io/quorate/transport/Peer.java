@@ -25,9 +25,6 @@ final class Peer {
 
   private long nextQuestion;
 
-  /** Version of the protocol in the last ping or answer, or 0. Any thread may read it. */
-  volatile int protocol;
-
   Peer(long now) {
     nextQuestion = now;
   }

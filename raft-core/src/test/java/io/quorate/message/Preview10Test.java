@@ -18,6 +18,7 @@ import io.quorate.message.CoreMessage.Removed;
 import io.quorate.message.CoreMessage.Replaced;
 import io.quorate.message.CoreMessage.WakeUp;
 import io.quorate.message.ForwardingMessage.Overloaded;
+import io.quorate.message.Preview10.Old;
 import io.quorate.message.ProposeResponse.Result;
 import io.quorate.message.Ruling.Blame;
 import io.quorate.message.ServerMessage.GroupDataRequest;
@@ -33,7 +34,6 @@ import io.quorate.model.GroupId;
 import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
 import io.quorate.model.StateDigest;
-import io.quorate.wire.Envelope;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.HexFormat;
@@ -154,7 +154,8 @@ class Preview10Test {
   @Test
   void pingsHaveAllFeaturesOfPreview10AndShowOlderReleases() {
     String ping = OF_SERVER + "15 00000001 00000014 0000000000000009 00000000000%s 00000000";
-    assertThat(encode(new Ping(A, B, 9, Ping.PROTOCOL))).isEqualTo(hex(ping.formatted("31c7f")));
+    assertThat(encode(new Ping(A, B, 9, Ping.PROTOCOL))).isEqualTo(hex(ping.formatted("b1c7f")));
+    assertThat(decode(ping.formatted("b1c7f"))).isEqualTo(new Ping(A, B, 9, 6));
     assertThat(decode(ping.formatted("71c7f"))).isEqualTo(new Ping(A, B, 9, 5));
     assertThat(decode(ping.formatted("11c7f"))).isEqualTo(new Ping(A, B, 9, 4));
     assertTranslates(
@@ -163,14 +164,36 @@ class Preview10Test {
   }
 
   @Test
-  void whatTheOldFormLosesTravelsInAFieldThatPreview10Skips() {
-    Message unconfirmed = new PreVoteResponse(LOG, A, B, 2, true, 3, 0, 5);
-    Envelope both = Envelope.open(MessageCodec.encode(unconfirmed), "the message");
+  void aMemberGetsTheFormInWhichItSpeaks() {
+    Preview10 translator = new Preview10();
+    List<Message> call = List.of(new Call(LOG, A, B, 2));
+    assertThat(translator.forTransport(call)).isEqualTo(call);
 
-    assertThat(both.fields().hasRequired()).isFalse();
-    assertThat(MessageCodec.decode(both.content()))
-        .isEqualTo(new PreVoteResponse(LOG, A, B, 2, true, 3, 0));
-    assertThat(MessageCodec.decode(MessageCodec.encode(unconfirmed))).isEqualTo(unconfirmed);
+    translator.onArrival(new Old(new Call(LOG, B, A, 2)));
+    assertThat(translator.forTransport(call)).containsExactly(new Old(call.getFirst()));
+    assertThat(MessageCodec.encode(new Old(call.getFirst())))
+        .isEqualTo(Preview10.encode(call.getFirst()));
+
+    // An upgraded member may still take this server for an old one.
+    translator.onArrival(new Old(new Ping(B, A, 0, Ping.PROTOCOL)));
+    assertThat(translator.forTransport(call)).isEqualTo(call);
+    assertThat(MessageCodec.encode(call.getFirst()))
+        .isEqualTo(MessageEncoder.encode(call.getFirst()));
+  }
+
+  @Test
+  void onlyASilentMemberGetsPingsInBothForms() {
+    Preview10 translator = new Preview10();
+    Message ping = new Ping(A, B, 0, Ping.PROTOCOL);
+    assertThat(translator.forTransport(List.of(ping))).containsExactly(ping);
+    assertThat(translator.forTransport(List.of(ping))).containsExactly(ping, new Old(ping));
+
+    translator.onArrival(new Old(new PingResponse(B, A, 0, Ping.LAST_PROTOCOL)));
+    assertThat(translator.forTransport(List.of(ping))).containsExactly(new Old(ping));
+    assertThat(translator.forTransport(List.of(ping))).containsExactly(new Old(ping), ping);
+
+    translator.onArrival(new PingResponse(B, A, 0, Ping.PROTOCOL));
+    assertThat(translator.forTransport(List.of(ping))).containsExactly(ping);
   }
 
   @Test
@@ -191,7 +214,7 @@ class Preview10Test {
   }
 
   private static Message decode(String bytes) {
-    return MessageCodec.decode(Bytes.wrap(HexFormat.of().parseHex(hex(bytes))));
+    return ((Old) MessageCodec.decode(Bytes.wrap(HexFormat.of().parseHex(hex(bytes))))).message();
   }
 
   private static String hex(String spaced) {

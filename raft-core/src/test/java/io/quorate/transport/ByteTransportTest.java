@@ -10,10 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.message.Message;
 import io.quorate.message.MessageCodec;
-import io.quorate.message.MessageEncoder;
 import io.quorate.message.SeedReport;
-import io.quorate.message.ServerMessage.Ping;
-import io.quorate.message.ServerMessage.PingResponse;
 import io.quorate.message.ServerMessage.StatusResponse;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
@@ -159,35 +156,6 @@ class ByteTransportTest {
 
     a.flushTo(b);
     assertThat(b.received).containsExactly(message);
-  }
-
-  @Test
-  @DisplayName("a member gets the old form until its ping, and again after its rollback")
-  void followsTheReleaseOfAMember() {
-    Station b = Station.member(B);
-    assertThat(sendsTodaysForm(b)).isFalse();
-
-    b.transport.send(List.of(new Ping(B, A, 0, Ping.PROTOCOL)));
-    b.flushTo(a);
-    assertThat(sendsTodaysForm(b)).isTrue();
-
-    a.transport.send(List.of(new Ping(A, B, 0, Ping.PROTOCOL)));
-    assertThat(isTodaysForm(a.flushTo(b).getFirst())).as("the next ping").isFalse();
-    b.transport.send(List.of(new PingResponse(B, A, 0, Ping.LAST_PROTOCOL)));
-    b.flushTo(a);
-    assertThat(sendsTodaysForm(b)).isFalse();
-  }
-
-  private boolean sendsTodaysForm(Station b) {
-    Message message = a.say(LogId.FIRST);
-    byte[] packet = a.flushTo(b).getFirst();
-    assertThat(b.received).endsWith(message);
-    return isTodaysForm(packet);
-  }
-
-  private static boolean isTodaysForm(byte[] packet) {
-    Bytes content = Packet.fromBytes(packet).content();
-    return content.equals(MessageEncoder.encode(MessageCodec.decode(content)));
   }
 
   @Test

@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.message.Message;
+import io.quorate.message.Preview10;
+import io.quorate.message.TimeoutNow;
 import io.quorate.model.ClusterNumber;
 import io.quorate.model.ClusterView;
 import io.quorate.model.GroupId;
@@ -16,6 +18,7 @@ import io.quorate.model.LogId;
 import io.quorate.model.Member;
 import io.quorate.model.UnknownFormatException;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
@@ -54,7 +57,8 @@ class PacketFormatTest {
     var members = MEMBERS.withDetails(new TreeMap<>(Map.of(B, Member.UNKNOWN.withDiskId(6))));
     Station a = new Station(new ClusterView(A, SECRET, 4, members));
     Station b = new Station(new ClusterView(B, ClusterNumber.UNKNOWN, 8, MEMBERS, true));
-    Message message = a.say(LogId.FIRST);
+    Message message = new Preview10.Old(new TimeoutNow(LogId.FIRST, A, B, 7));
+    a.transport.send(List.of(message));
     assertThat(a.flushTo(b)).containsExactly(bytes(MESSAGE));
     assertThat(b.flushTo(a)).containsExactly(bytes(QUESTION));
     assertThat(a.flushTo(b)).containsExactly(bytes(ANSWER));

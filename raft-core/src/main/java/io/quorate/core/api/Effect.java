@@ -203,7 +203,7 @@ public sealed interface Effect {
   /** The state of this server counts as wrong for this reason now, or does not any more. */
   record DivergenceChanged(Ruling.Blame reason) implements Effect {}
 
-  /** Send this message if its receiver is known to understand it, or else drop it. */
+  /** Send this message at once, or drop it if the groups of this server send too many such. */
   record SendCheck(CoreMessage message) implements Effect {}
 
   /** The core has ignored a message. */

@@ -2,6 +2,7 @@
 package io.quorate.runtime.network;
 
 import io.quorate.message.Message;
+import io.quorate.message.Preview10;
 import io.quorate.model.ClusterView;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
@@ -25,6 +26,7 @@ public final class MessageSender {
   private final Transport transport;
   private final Workers workers;
   private final BusyLinks busyLinks;
+  private final Preview10 lastRelease = new Preview10();
   private final AtomicLong nextLogAt = new AtomicLong();
   private volatile Set<NodeId> refused = Set.of();
 
@@ -37,6 +39,11 @@ public final class MessageSender {
   /** Returns the links on which messages wait behind large ones. */
   public BusyLinks busyLinks() {
     return busyLinks;
+  }
+
+  /** Returns the translator, which must see the messages that arrive. */
+  public Preview10 lastRelease() {
+    return lastRelease;
   }
 
   /** Drops the messages to these servers from now on, and those to no others. */
@@ -56,7 +63,7 @@ public final class MessageSender {
 
   public void sendEvenIfRefused(List<Message> messages) {
     try {
-      transport.send(messages);
+      transport.send(lastRelease.forTransport(messages));
     } catch (Throwable e) {
       onFailure("the transport failed to send messages, which are lost", e);
     }

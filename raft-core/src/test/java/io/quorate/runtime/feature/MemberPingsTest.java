@@ -44,7 +44,10 @@ class MemberPingsTest {
   @Test
   @DisplayName("pings each member once for all groups")
   void asks() {
-    assertThat(transport.takeSent()).extracting(Message::to).containsExactly(B, C);
+    assertThat(transport.takeSent())
+        .filteredOn(Ping.class::isInstance)
+        .extracting(Message::to)
+        .containsExactly(B, C);
     answer(B, 0);
     assertThat(pings.answers(B)).isTrue();
     assertThat(pings.answers(C)).isFalse();
@@ -72,7 +75,10 @@ class MemberPingsTest {
     transport.takeSent();
     reads.set(0);
     workers.pass(INTERVAL_NANOS);
-    assertThat(transport.takeSent()).extracting(Message::to).containsExactly(B, C);
+    assertThat(transport.takeSent())
+        .filteredOn(Ping.class::isInstance)
+        .extracting(Message::to)
+        .containsExactly(B, C);
     assertThat(reads).hasValue(0);
   }
 
@@ -110,7 +116,10 @@ class MemberPingsTest {
     pings.post(new Members(GroupId.FIRST, List.of()));
     transport.takeSent();
     workers.pass(INTERVAL_NANOS);
-    assertThat(transport.takeSent()).extracting(Message::to).containsExactly(B);
+    assertThat(transport.takeSent())
+        .filteredOn(Ping.class::isInstance)
+        .extracting(Message::to)
+        .containsExactly(B);
     assertThat(List.of(stranger, B, C)).noneMatch(pings::answers);
   }
 

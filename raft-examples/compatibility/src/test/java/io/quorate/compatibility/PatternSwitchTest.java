@@ -46,7 +46,7 @@ final class PatternSwitchTest {
       // The first messages, which a server exchanges before it is ready.
       "Receiving.receiveOfCurrentTerm",
       "MessageEncoder.put",
-      "MessageRouter.receive");
+      "MessageRouter.route");
 
   @Test
   void aServerHasOnlyTheSwitchesThatEachStartLinks() throws IOException {

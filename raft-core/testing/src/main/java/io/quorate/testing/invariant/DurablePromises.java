@@ -18,6 +18,7 @@ import io.quorate.message.InstallSnapshotResponse;
 import io.quorate.message.Message;
 import io.quorate.message.PreVote;
 import io.quorate.message.PreVoteResponse;
+import io.quorate.message.Preview10;
 import io.quorate.message.Propose;
 import io.quorate.message.ProposeResponse;
 import io.quorate.message.ReadIndex;
@@ -73,6 +74,8 @@ public final class DurablePromises {
             ? Optional.empty()
             : entries(response.term(), response.matchIndex(), response.diskId());
       case TimeoutNow request -> vote(request.term(), request.from());
+      case Preview10.Old _ ->
+        Optional.empty(); // Only a ping to a silent member has this mark here.
       case Propose request -> missingFor(request);
       case SeedReport report -> missingFor(report);
       case PreVote _,

@@ -8,11 +8,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import io.quorate.message.AdminResponse;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.CopiedEntries;
-import io.quorate.message.CoreMessage.WakeUp;
 import io.quorate.message.InstallSnapshot;
 import io.quorate.message.Message;
 import io.quorate.message.MessageCodec;
-import io.quorate.message.MessageDecoder;
 import io.quorate.message.MessageEncoder;
 import io.quorate.message.Preview10;
 import io.quorate.message.Propose;
@@ -58,15 +56,14 @@ class MessageBytesTest {
   void roundTrip() {
     for (Message message : SAMPLES) {
       assertThat(MessageCodec.decode(MessageCodec.encode(message))).isEqualTo(message);
-      assertThat(MessageDecoder.decode(MessageEncoder.encode(message))).isEqualTo(message);
-      assertThat(MessageCodec.decode(MessageEncoder.encode(message))).isEqualTo(message);
     }
   }
 
   @Test
   @DisplayName("there is a sample of every type")
   void everyType() {
-    assertThat(records(Message.class).filter(type -> type != InstallSnapshot.class))
+    assertThat(records(Message.class)
+            .filter(type -> type != InstallSnapshot.class && type != Preview10.Old.class))
         .hasSizeGreaterThan(30)
         .allMatch(type -> SAMPLES.stream().anyMatch(type::isInstance));
   }
@@ -81,7 +78,7 @@ class MessageBytesTest {
   @DisplayName("the bytes of preview 10 keep their meaning, and are written in the same way")
   void frozen() throws IOException {
     for (byte[] bytes : frozenBytes()) {
-      Message message = MessageCodec.decode(Bytes.wrap(bytes));
+      Message message = Preview10.unwrap(MessageCodec.decode(Bytes.wrap(bytes)));
       assertThat(SAMPLES).contains(message);
       // These samples have numbers that no server sends, and Preview10Test has real ones.
       if (!(message instanceof Propose
@@ -143,10 +140,10 @@ class MessageBytesTest {
   @Tag("slow")
   @DisplayName("wrong bytes are refused quickly, and need little memory")
   void wrongBytes() throws Exception {
-    List<byte[]> samples = new ArrayList<>(bothForms());
-    samples.add(MessageCodec.encode(new WakeUp(LogId.FIRST, A, B, 1, 2)).toByteArray());
     DecoderFuzzer.run(
-        samples, IllegalArgumentException.class, bytes -> MessageCodec.decode(Bytes.wrap(bytes)));
+        bothForms(),
+        IllegalArgumentException.class,
+        bytes -> MessageCodec.decode(Bytes.wrap(bytes)));
   }
 
   private static List<byte[]> bothForms() {

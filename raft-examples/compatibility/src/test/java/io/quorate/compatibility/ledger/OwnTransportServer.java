@@ -96,7 +96,13 @@ public final class OwnTransportServer
 
     @Override
     public void start(Receiver receiver) {
-      inbox = (from, packet) -> receiver.receive(MessageCodec.decode(Bytes.wrap(packet)));
+      inbox = (from, packet) -> {
+        try {
+          receiver.receive(MessageCodec.decode(Bytes.wrap(packet)));
+        } catch (IllegalArgumentException e) {
+          System.err.println(self + " drops a message of " + from + ": " + e.getMessage());
+        }
+      };
     }
 
     @Override

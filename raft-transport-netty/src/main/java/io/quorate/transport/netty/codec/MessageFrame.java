@@ -72,13 +72,16 @@ public final class MessageFrame implements FrameEncoder.Payload {
         onInvalid.accept(new ProtocolException("a message has an impossible size"));
         return;
       }
+      Bytes encoded = Bytes.wrap(in.array(), in.position(), bytes);
+      in.position(in.position() + bytes);
+      Message message;
       try {
-        onMessage.accept(
-            MessageDecoder.read(Bytes.wrap(in.array(), in.position(), bytes), from, to));
+        message = MessageDecoder.read(encoded, from, to);
       } catch (IllegalArgumentException e) {
         onInvalid.accept(new ProtocolException("invalid message: " + e.getMessage(), e));
+        continue;
       }
-      in.position(in.position() + bytes);
+      onMessage.accept(message);
     }
   }
 }

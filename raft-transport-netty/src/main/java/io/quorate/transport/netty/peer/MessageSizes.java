@@ -2,8 +2,9 @@
 package io.quorate.transport.netty.peer;
 
 import io.quorate.message.AppendEntries;
+import io.quorate.message.ForwardingMessage;
 import io.quorate.message.Message;
-import io.quorate.message.Propose;
+import io.quorate.message.ProposeResponse;
 import io.quorate.message.ServerMessage;
 import io.quorate.message.SnapshotChunk;
 
@@ -18,7 +19,7 @@ final class MessageSizes {
     if (message instanceof AppendEntries append) {
       return !append.entries().isEmpty();
     }
-    return message instanceof Propose
+    return (message instanceof ForwardingMessage && !(message instanceof ProposeResponse))
         || contentBytes(message) > (message instanceof ServerMessage ? MAX_SMALL_BYTES : 0);
   }
 

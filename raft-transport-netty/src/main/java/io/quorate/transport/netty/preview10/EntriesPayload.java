@@ -13,7 +13,7 @@ import java.util.List;
 
 /**
  * The log entries behind the header of an AppendEntries, or the commands behind that of a Propose.
- * {@code wire.proto} describes the format.
+ * {@code preview10.proto} describes the format.
  */
 record EntriesPayload(List<LogEntry> entries) implements FrameEncoder.Payload {
   private static final int ENTRY_HEAD_BYTES = 21;

@@ -70,9 +70,9 @@ class MessageFramesProperties {
     messages()
         .sampleStream()
         .limit(20_000)
-        .takeWhile(_ -> missing.size() > 1)
+        .takeWhile(_ -> missing.size() > 2)
         .forEach(message -> missing.remove(message.getClass()));
-    assertThat(missing).containsExactly(InstallSnapshot.class);
+    assertThat(missing).containsExactlyInAnyOrder(InstallSnapshot.class, Preview10.Old.class);
   }
 
   private static Stream<Class<?>> records(Class<?> type) {
@@ -86,7 +86,7 @@ class MessageFramesProperties {
     // Preview 10 has no room for so high a number, and no process reaches it.
     Assume.that(!(message instanceof Propose request && request.request() >= 1L << 54));
     Assume.that(!(message instanceof ProposeResponse answer && answer.request() >= 1L << 54));
-    Message expected = MessageCodec.decode(Preview10.encode(message));
+    Message expected = Preview10.unwrap(MessageCodec.decode(Preview10.encode(message)));
     assertThat(Wire.messages(Wire.decode(Wire.encodeOld(message)).getFirst(), FROM, TO))
         .containsExactly(expected);
   }

@@ -369,7 +369,8 @@ public final class SimulatedNetwork {
       lane.lastArrival = arrival;
     }
     boolean isOld = link.from.equals(ofLastRelease) || link.to.equals(ofLastRelease);
-    Message arriving = isOld ? Preview10.decode(Preview10.encode(message)) : message;
+    Message arriving =
+        isOld ? Preview10.unwrap(Preview10.decode(Preview10.encode(message))) : message;
     time.at(arrival, () -> deliver(link, arriving));
   }
 

@@ -18,6 +18,7 @@ import io.quorate.message.InstallSnapshotResponse;
 import io.quorate.message.Message;
 import io.quorate.message.PreVote;
 import io.quorate.message.PreVoteResponse;
+import io.quorate.message.Preview10;
 import io.quorate.message.Propose;
 import io.quorate.message.ProposeResponse;
 import io.quorate.message.ReadIndex;
@@ -61,6 +62,7 @@ enum Answer {
           Propose _,
           SeedReport _,
           AdminRequest _,
+          Preview10.Old _,
           Call _,
           WakeUp _,
           Replaced _,
