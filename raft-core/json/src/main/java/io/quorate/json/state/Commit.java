@@ -17,7 +17,7 @@ final class Commit {
   private final Journal journal;
   private final Changes changes;
   private final CommitCheck check;
-  private final StrictCheck strict;
+  private final JsonSharing sharing;
   private final Object state;
 
   /** Null if the state has never had a twin. */
@@ -35,7 +35,7 @@ final class Commit {
     twins = journal.twins.hasAny() ? new TwinChanges(journal) : null;
     changes = new Changes(journal);
     check = new CommitCheck(places, changes, state, sharing);
-    strict = new StrictCheck(places, changes, check.references, state, sharing);
+    this.sharing = sharing;
   }
 
   /**
@@ -56,7 +56,9 @@ final class Commit {
   @Nullable
   String strictFault() {
     String fault = twins == null ? null : twins.fault(places.root, state);
-    return fault != null ? fault : strict.fault();
+    return fault != null
+        ? fault
+        : new StrictCheck(places, changes, check.references, state, sharing).fault();
   }
 
   /** Converts the new values. The call can still be taken back. */

@@ -4,6 +4,7 @@ package io.quorate.json.state;
 import static java.util.Objects.requireNonNull;
 
 import io.quorate.json.format.CollectionUnwrapper;
+import io.quorate.json.format.Reflection;
 import io.quorate.json.store.Owner;
 import io.quorate.json.store.Store;
 import io.quorate.json.store.Tracked;
@@ -125,7 +126,7 @@ final class Journal {
   }
 
   /** Stops saving, because the application's code has returned. */
-  synchronized void close() {
+  void close() {
     phase = Phase.END;
   }
 
@@ -271,6 +272,9 @@ final class Journal {
       return !CollectionUnwrapper.isWrapper(inner.getClass())
           && save(inner, place, depth, isBelowDoubt, false);
     }
+    if (phase == Phase.QUERY && isDeadEnd(value, form)) {
+      return false; // A scan of records needs no memory.
+    }
     boolean isLookedUp = !mayRepeat || form.shape.contents != null;
     if (isLookedUp && firstOf(value) != null) {
       return false;
@@ -287,13 +291,22 @@ final class Journal {
     // If the object has been saved, what it leads to now may be new, and must not pass for old.
     if (leadsOn && !isLookedUp && firstOf(value) != null) {
       return false;
-    } else if (!leadsOn && !form.shape.isMutable && phase == Phase.QUERY) {
-      return false; // A scan of records needs no memory.
     }
     tellParents(value, Parents::onReached);
     saved.add(
         new Saved(value, form, parts, depth + form.levels, isBelowDoubt || !place.isStored()));
     return leadsOn;
+  }
+
+  /** Returns whether an object has only final fields, of which none leads on. */
+  private boolean isDeadEnd(Object value, Form form) {
+    boolean isDeadEnd = !form.shape.isMutable && form.shape.contents == null;
+    for (int i = 0; isDeadEnd && i < form.shape.fields.length; i++) {
+      Place place = form.placeOf(i);
+      Object part = place.isImmutable ? null : Reflection.read(form.shape.fields[i], value);
+      isDeadEnd = part == null || !leadsOn(place, part);
+    }
+    return isDeadEnd || form.isConstant();
   }
 
   private static @Nullable Object[] partsOf(Object value, Form form) {

@@ -15,6 +15,7 @@ import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A snapshot stores an object once for each place. A value such as a record may lie in several,
  * and then gets a copy in each further one. Any other object must not.
  */
-@SuppressWarnings("ReferenceEquality")
+@SuppressWarnings({"ReferenceEquality", "IdentityHashMapUsage"})
 final class References {
   /** What is known about one object. */
   static final class Count {
@@ -52,7 +53,7 @@ final class References {
   private final boolean copiesAll;
 
   /** By the object, or by its store if it is a tracked collection. */
-  private final IdentityHashMap<Object, Count> counts = new IdentityHashMap<>(4);
+  private Map<Object, Count> counts = Map.of();
 
   /** The objects that have had two places at some time, in the order in which they were found. */
   private final List<Object> repeated = new ArrayList<>();
@@ -113,6 +114,7 @@ final class References {
     }
     // An Optional or an unmodifiable list is only the sum of its elements.
     if (form.shape.isMutable || form.shape.contents == null) {
+      counts = counts.isEmpty() ? new IdentityHashMap<>(4) : counts;
       Count count = counts.computeIfAbsent(keyOf(value), _ -> new Count(form, isStored(value)));
       count.places += step;
       if (step > 0) {
