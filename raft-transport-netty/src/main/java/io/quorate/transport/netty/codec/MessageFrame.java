@@ -72,7 +72,7 @@ public final class MessageFrame implements FrameEncoder.Payload {
         onInvalid.accept(new ProtocolException("a message has an impossible size"));
         return;
       }
-      Bytes encoded = Bytes.wrap(in.array(), in.position(), bytes);
+      Bytes encoded = Bytes.wrap(in.array(), in.arrayOffset() + in.position(), bytes);
       in.position(in.position() + bytes);
       Message message;
       try {
