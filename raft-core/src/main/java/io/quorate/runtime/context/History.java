@@ -68,14 +68,20 @@ public final class History {
           || cursor.index() == fork.entry().index()) {
         return false;
       }
-      if (term < 0 && cursor.index() <= core.lastApplied()) {
-        term = compactedTerms.applyAsLong(cursor.index());
-      }
-      if (term > 0 && cursor.term() > 0) {
-        return term == cursor.term();
-      }
       long number = Long.parseUnsignedLong(cursor.history().substring(forkAt), 16);
-      return fork.continues(new Fork(number, EntryId.NONE))
+      boolean isOfParent = fork.continues(new Fork(number, EntryId.NONE));
+      LongUnaryOperator terms = index -> core.termAt(index) < 0 && index <= core.lastApplied()
+          ? compactedTerms.applyAsLong(index)
+          : core.termAt(index);
+      term = terms.applyAsLong(cursor.index());
+      if (term > 0 && cursor.term() > 0) {
+        // An earlier forced entry is known only as the single entry of its term.
+        return term == cursor.term()
+            && (isOfParent
+                || terms.applyAsLong(cursor.index() - 1) == term
+                || terms.applyAsLong(cursor.index() + 1) == term);
+      }
+      return isOfParent
           && cursor.index() <= fork.origin().index()
           && cursor.term() <= fork.origin().term();
     }

@@ -29,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Cursors and bare indexes in reads and in the change feed, when indexes are used again. */
@@ -163,11 +164,12 @@ class CursorsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aLostWriteMayHaveTheIndexAndTheTermOfTheForcedEntry(boolean isCompacted) {
+  @CsvSource({"false, false", "true, false", "false, true", "true, true"})
+  void aLostWriteMayHaveTheIndexAndTheTermOfTheForcedEntry(
+      boolean isCompacted, boolean isForcedAgain) {
     // The old leader survives with an entry that its successor has replaced.
     cluster.node(leader).transferLeadership(follower).join();
-    cluster.propose(1L);
+    Applied<Long> kept = cluster.propose(1L);
     cluster.settle();
     long term = node().status().term();
     cluster.isolate(follower);
@@ -180,10 +182,20 @@ class CursorsTest {
 
     force();
     cluster.propose(4L);
+    if (isForcedAgain) {
+      NodeId added = cluster.join();
+      cluster.change(change -> change.addVoter(added));
+      cluster.crash(added);
+      cluster.crash(follower);
+      cluster.forceConfiguration(follower, List.of(follower));
+      cluster.restart(follower);
+      cluster.propose(0L);
+    }
     if (isCompacted) {
       compactAndRestart();
     }
     assertLost(lost);
+    assertThat(readAfter(kept.cursor()).join()).isEqualTo(7);
   }
 
   @Test
