@@ -212,7 +212,9 @@ final class TaskHandler<C, R> {
    */
   private void begin(LoopTask task, List<ReadRequest> reads, long now) {
     if ((parts.seeds.isAwaited() || !early.isEmpty())
-        && (task instanceof PendingProposal || task instanceof PendingRead)) {
+        && (task instanceof PendingProposal
+            || task instanceof PendingRead
+            || task instanceof PendingFeedRead)) {
       early.add(task);
       return;
     }

@@ -11,6 +11,7 @@ import io.quorate.model.NodeId;
 import io.quorate.runtime.context.SeedVerdict;
 import io.quorate.runtime.health.DivergenceFindings;
 import io.quorate.runtime.proposal.PendingProposal;
+import io.quorate.runtime.read.PendingFeedRead;
 import io.quorate.runtime.read.PendingRead;
 import io.quorate.runtime.read.PendingWatch;
 import io.quorate.runtime.request.FollowerRejections;
@@ -86,12 +87,14 @@ public final class RequestGate {
   }
 
   /** Returns the failure of a request that this state must not answer, or null. */
-  private static @Nullable RaftException failure(PendingRequest<?> request, String why) {
+  private @Nullable RaftException failure(PendingRequest<?> request, String why) {
     if (request instanceof PendingProposal<?, ?> command && command.mayBeApplied()) {
       return new OutcomeUnknownException(why);
     }
     boolean isRefused = request instanceof PendingProposal
         || request instanceof PendingWatch
+        // The log of a diverged state is still the group's, but that of another cluster is not.
+        || (request instanceof PendingFeedRead && seeds.objection() != null)
         || (request instanceof PendingRead<?> read && !read.isOfOperator());
     return isRefused ? new UnavailableException(why) : null;
   }

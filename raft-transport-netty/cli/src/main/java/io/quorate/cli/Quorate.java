@@ -103,7 +103,6 @@ public final class Quorate {
    * own program.
    */
   public static int run(String... args) {
-
     // A key, a value or a program's argument must not be replaced by the content of a file.
     boolean takesData = isCommand(args, "map") || isCommand(args, "lock", "run");
     return commandLine(args).setExpandAtFiles(!takesData).execute(args);

@@ -74,6 +74,11 @@ public final class OtherClusters {
     checks.remove(group);
   }
 
+  public synchronized boolean isSeed(GroupId group, NodeId server) {
+    SeedCheck check = checks.get(group);
+    return check != null && check.seeds.isVoter(server);
+  }
+
   public synchronized boolean asksSeeds(GroupId group) {
     SeedCheck check = checks.get(group);
     return check != null && check.applies();

@@ -31,8 +31,8 @@ final class SeedCheck {
   /** The seeds whose last answer was that of another cluster. */
   final Map<NodeId, Finding> conflicts = new TreeMap<>();
 
+  final ClusterConfiguration seeds;
   private final Set<NodeId> awaited = new HashSet<>();
-  private final ClusterConfiguration seeds;
   private final Consumer<@Nullable String> verdicts;
 
   /** The view of the group, or null while the rule does not apply. */
@@ -73,7 +73,7 @@ final class SeedCheck {
       conflicts.remove(seed);
     }
     for (Challenge answer : answers) {
-      if (own != null && isForeign(own, seed, answer.getIntroduction())) {
+      if (own != null && isForeign(own, seed, answer)) {
         conflicts.put(seed, finding(own, seed, answer));
       }
     }
@@ -83,16 +83,19 @@ final class SeedCheck {
   }
 
   /**
-   * Returns whether a seed has another secret. That is harmless if this server has left its address
-   * in the seeds, and the other cluster has a server of its name, unless this one is a restore that
-   * waits for that seed.
+   * Returns whether a seed has another secret, and this group has not moved away from it. A restore
+   * that waits for that seed has not, whatever its address.
    */
-  private boolean isForeign(GroupView group, NodeId seed, Introduction other) {
+  private boolean isForeign(GroupView group, NodeId seed, Challenge answer) {
     ClusterConfiguration members = group.view().configuration();
     NodeId self = group.view().self();
-    boolean hasMovedAway = other.getKnownDisk() != 0
-        && !members.member(self).address().equals(seeds.member(self).address())
-        && members.member(seed).diskId() != Member.RETURNING;
+    Introduction other = answer.getIntroduction();
+    boolean hasSuccessor = other.getKnownDisk() != 0
+        && !members.member(self).address().equals(seeds.member(self).address());
+    // Two servers that ran alone look like that too, until both have their new seeds.
+    boolean isUnlisted = answer.getOmitsCaller() && members.allVoters().size() > 1;
+    boolean hasMovedAway =
+        (hasSuccessor || isUnlisted) && members.member(seed).diskId() != Member.RETURNING;
     int hash = other.getClusterHash();
     return hash != 0 && hash != group.provable().hash() && !hasMovedAway;
   }

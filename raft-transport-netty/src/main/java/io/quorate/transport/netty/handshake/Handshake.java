@@ -100,6 +100,7 @@ final class Handshake {
         .setNodeId(local.self().value())
         .setIntroduction(own.introductionTo(caller, ClusterSecretRequests.random()))
         .setIdentity(ByteString.copyFrom(own.identity().bytes().toByteArray()))
+        .setOmitsCaller(!local.clusters().others().isSeed(own.group(), caller))
         .build();
     return challenge.toBuilder()
         .setProof(ClusterProof.ofCalled(own.provable(), hello, challenge))

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.Changes;
 import io.quorate.Codec;
 import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
@@ -123,7 +124,7 @@ class SplitSeedsTest {
   private String runAlone(String id, long... groups) throws Exception {
     start(id, id);
     for (long group : groups) {
-      leader(id, group).propose(100L).join();
+      assertThat(leader(id, group).propose(100L).join().history()).isNotEmpty();
     }
     stop(id);
     GroupId first = new GroupId(groups[0]);
@@ -158,13 +159,17 @@ class SplitSeedsTest {
     start("b", ALL);
     RaftNode<Long, Long> b = leader("b", 0);
     assertThat(add(b)).as("beside absent seeds").isEqualTo(101);
+    var open = b.changes(b.propose(0L).join().cursor(), Await.LIMIT);
 
     start("a", ALL);
     RaftNode<Long, Long> a = group("a", 0);
     CompletableFuture<?> first = a.propose(1L);
+    CompletableFuture<?> feed = a.changes(Changes.START);
     Steady.elect(List.of(a));
     assertRefused(first, ofA + " on a", ofB + " on b", "empty data directories");
+    assertRefused(feed, ofA, ofB);
     Await.until(b, () -> isRefusing(b));
+    assertRefused(open, ofA, ofB);
     assertRefused(b.read(() -> true), ofA, ofB);
     assertRefused(b.read(() -> true, ReadConsistency.LOCAL), ofA, ofB);
     assertThat(a.health().ready()).isFalse();
@@ -270,6 +275,29 @@ class SplitSeedsTest {
     addresses.put(id, place);
     start(id, old);
     assertThat(add(leader(id, 0))).isEqualTo(101);
+  }
+
+  @Test
+  void halfOfTheSeedsRefuseOnlyBesideAClusterThatListsThemToo() throws Exception {
+    runAlone("a", 0);
+    runAlone("d", 0);
+    start("d", "abde");
+    start("e", "abde");
+    RaftNode<Long, Long> d = leader("d", 0);
+    RaftNode<Long, Long> e = group("e", 0);
+    d.change(change -> change.addVoter(e.id(), address("e").toString())).join();
+    stop("d");
+    start("a", "a");
+    group("a", 0);
+    start("d", "abde");
+    RaftNode<Long, Long> moved = group("d", 0);
+    Steady.elect(List.of(moved, e));
+    assertThat(add(moved)).as("beside a new cluster at its old seeds").isEqualTo(101);
+
+    stop("a");
+    start("a", "abde");
+    group("a", 0);
+    Await.until(moved, () -> isRefusing(moved));
   }
 
   @Test
