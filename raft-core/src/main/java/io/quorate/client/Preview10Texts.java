@@ -32,7 +32,7 @@ public final class Preview10Texts {
 
   private Preview10Texts() {}
 
-  /** Returns a response as this release would have sent it. */
+  /** Returns a response of preview 10 as this release would have sent it. */
   public static ClientResponse read(ClientResponse response) {
     return switch (response.outcome()) {
       case FAILED, REFUSED, UNKNOWN, OVERLOADED, TRY_AGAIN -> {
@@ -63,6 +63,12 @@ public final class Preview10Texts {
   /** Returns whether the failure in the header of a response says that it exceeds a frame. */
   public static boolean isTooLarge(String failure) {
     return failure.startsWith(RESPONSE_TOO_LARGE);
+  }
+
+  /** Returns the advice about a failed command, for a group in which no server is missing. */
+  public static String adviceWhileAllRun(String advice) {
+    return advice.replace(
+        "Start the missing servers.", "All servers run, so look at their findings.");
   }
 
   /** Returns the refusal of a key that has room after this time, as the guards have frozen it. */

@@ -4,6 +4,7 @@ package io.quorate.cli.status;
 import io.quorate.Health;
 import io.quorate.RaftStatus;
 import io.quorate.ServerReport;
+import io.quorate.client.Preview10Texts;
 import io.quorate.model.Finding;
 import io.quorate.model.Member;
 import io.quorate.model.NodeId;
@@ -130,8 +131,7 @@ public final class Diagnosis {
                       + " runs. Check the network between it and the leader, and its address.");
     } else if (silence != null
         && (silence.cause() == Cause.PAUSED || silence.cause() == Cause.CERTIFICATE)) {
-      boolean hasSpare = Availability.of(answers, Baseline.NONE).spare() > 0;
-      return advise(finding, adviceOn(silence) + (hasSpare ? "" : " No further server may fail."));
+      return advise(finding, adviceOn(silence) + risk());
     } else if (silence == null
         && statusOf(server).isEmpty()
         && best.configuration().isMember(server)) {
@@ -140,9 +140,24 @@ public final class Diagnosis {
     return Optional.of(finding);
   }
 
+  private String risk() {
+    if (Availability.of(answers, Baseline.NONE).spare() > 0) {
+      return "";
+    }
+    boolean isOnlyCopy = best.configuration().members().stream()
+        .allMatch(id -> id.equals(best.self())
+            || best.configuration().member(id).diskId() == Member.RETURNING
+            || best.followers().stream()
+                .anyMatch(other -> other.id().equals(id) && other.lostDisk()));
+    return " No further server may fail"
+        + (isOnlyCopy ? ": only " + best.self() + " has all data." : ".");
+  }
+
   private Optional<Finding> correctStuck(Finding finding) {
-    boolean areAllStuck = running.containsAll(best.configuration().members())
-        && statuses.size() > 1
+    if (!running.containsAll(best.configuration().members())) {
+      return Optional.of(finding);
+    }
+    boolean areAllStuck = statuses.size() > 1
         && statuses.stream()
             .allMatch(status ->
                 status.stalledIndex() != 0 || has(FindingKind.STATE_MACHINE.id(), status.self()));
@@ -150,7 +165,7 @@ public final class Diagnosis {
         ? advise(
             finding,
             "All servers are stuck, so suspect the command or the code of apply: a restart or a new leader is unlikely to help. Find the blocked thread with jstack. Stored writes can still take effect. If the stack shows that apply never ends, follow \"A poison command stops a server\" in docs/operate/recovery.md.")
-        : Optional.of(finding);
+        : advise(finding, Preview10Texts.adviceWhileAllRun(finding.advice()));
   }
 
   private Optional<Finding> correctNoLeader(Finding finding) {

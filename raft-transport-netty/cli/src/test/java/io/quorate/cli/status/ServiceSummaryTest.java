@@ -37,6 +37,7 @@ class ServiceSummaryTest {
     boolean answers = true;
     boolean isReady = true;
     boolean hearsLeader = true;
+    boolean lostDisk;
 
     Server(String id) {
       this.id = NodeId.of(id);
@@ -66,7 +67,7 @@ class ServiceSummaryTest {
             other.id,
             "replicate",
             other.stored,
-            false,
+            other.lostDisk,
             false,
             null,
             Duration.ofSeconds(other.answers ? 0 : 9)))
@@ -239,6 +240,25 @@ class ServiceSummaryTest {
     a.report("no-answer", b);
     assertThat(adviceOn("no-answer", silent))
         .contains("restart no server", "No further server may fail.");
+  }
+
+  @Test
+  void theAdviceOnAPausedServerWarnsOfTheOnlyCopy() {
+    b.answers = false;
+    b.lostDisk = true;
+    a.report("no-answer", b);
+    var silent = Map.of(b.id, new Unreachable(Cause.PAUSED, "any words"));
+    assertThat(adviceOn("no-answer", silent)).endsWith("No further server may fail.");
+    c.lostDisk = true;
+    assertThat(adviceOn("no-answer", silent)).endsWith("may fail: only a has all data.");
+  }
+
+  @Test
+  void preview10AdvisesToStartServersOnlyIfOneIsMissing() {
+    b.findings.add(new Finding("state-machine", b.id, "It is so.", "Start the missing servers."));
+    assertThat(adviceOn("state-machine", Map.of())).startsWith("All servers run");
+    c.answers = false;
+    assertThat(adviceOn("state-machine", Map.of())).isEqualTo("Start the missing servers.");
   }
 
   @Test
