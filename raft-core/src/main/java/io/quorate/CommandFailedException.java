@@ -28,12 +28,12 @@ public final class CommandFailedException extends RaftException {
    * @param cause the original exception, or null if another process has thrown it
    */
   public CommandFailedException(String reason, @Nullable Throwable cause) {
-    this(PREFIX, reason, cause, /* isInvalid= */ false);
+    super(PREFIX + reason, reason, cause);
+    this.isInvalid = false;
   }
 
-  private CommandFailedException(
-      String what, String reason, @Nullable Throwable cause, boolean isInvalid) {
-    super(what + reason, reason, cause);
+  private CommandFailedException(String reason, @Nullable Throwable cause, boolean isInvalid) {
+    super(REFUSED + reason, cause);
     this.isInvalid = isInvalid;
   }
 
@@ -54,7 +54,7 @@ public final class CommandFailedException extends RaftException {
    */
   @Internal
   public static CommandFailedException ofRefusal(String reason, @Nullable Throwable cause) {
-    return new CommandFailedException(REFUSED, reason, cause, /* isInvalid= */ false);
+    return new CommandFailedException(reason, cause, /* isInvalid= */ false);
   }
 
   /**
@@ -65,7 +65,7 @@ public final class CommandFailedException extends RaftException {
    */
   @Internal
   public static CommandFailedException ofInvalid(String reason, Throwable cause) {
-    return new CommandFailedException(REFUSED, reason, cause, /* isInvalid= */ true);
+    return new CommandFailedException(reason, cause, /* isInvalid= */ true);
   }
 
   /**

@@ -44,6 +44,11 @@ public record Query<Q, A>(String name, Codec<Q> question, Codec<A> answer) {
     try {
       return question.decode(ExactCodec.check(question, bytes));
     } catch (RuntimeException e) {
+      // Jackson, on which this module does not depend, blames the service's classes with this type.
+      Throwable cause = e.getCause();
+      if (cause != null && cause.getClass().getSimpleName().equals("InvalidDefinitionException")) {
+        throw e;
+      }
       throw new QueryException(FailureReason.UNREADABLE, Failures.describe(e));
     }
   }

@@ -132,7 +132,9 @@ public final class RetriedCommand {
   public RaftException failure(ClientResponse response) {
     String reason = response.content().toUtf8();
     return switch (response.outcome()) {
-      case RESULT_LOST -> OutcomeUnknownException.ofHandled(reason);
+      case RESULT_LOST ->
+        RaftException.withReason(
+            ReasonField.in(response), OutcomeUnknownException.ofHandled(reason));
       // One server can refuse a command that another one has accepted before.
       case REFUSED ->
         retries.isUnknown()
