@@ -334,7 +334,8 @@ final class RequestSender {
       ClientResponse response;
       Origin origin;
       try {
-        response = Preview10Texts.read(ClientResponse.fromBytes(bytes));
+        response = ClientResponse.fromBytes(bytes);
+        response = isForPreview10 ? Preview10Texts.read(response) : response;
         origin = guard.judge(server, request, response);
       } catch (IllegalArgumentException e) {
         end(null, e);

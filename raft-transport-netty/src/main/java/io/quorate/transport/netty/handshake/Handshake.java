@@ -11,11 +11,13 @@ import io.quorate.transport.netty.cluster.ClusterProof;
 import io.quorate.transport.netty.cluster.ClusterSecretRequests;
 import io.quorate.transport.netty.cluster.GroupView;
 import io.quorate.transport.netty.codec.Versions;
+import io.quorate.transport.netty.connection.RefusalFrames;
 import io.quorate.transport.netty.connection.RefusedException;
 import io.quorate.transport.netty.proto.Challenge;
 import io.quorate.transport.netty.proto.Hello;
 import io.quorate.transport.netty.proto.Introduction;
 import io.quorate.transport.netty.proto.Lane;
+import io.quorate.transport.netty.proto.Refusal;
 import io.quorate.transport.netty.proto.Welcome;
 import java.net.SocketAddress;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +45,7 @@ final class Handshake {
   static final String OPERATOR = "operator";
 
   private static final String THROUGH_LAST_RELEASE =
-      ". Upgrade all servers and clients to preview 10"
+      ". If one end is older than preview 10, upgrade all servers and clients to preview 10"
           + " first, or stop them all and start the newest release";
 
   private Handshake() {}
@@ -210,6 +212,14 @@ final class Handshake {
         RefusalReason.VERSION_MISMATCH,
         "node " + node + " supports versions " + versions + " of the protocol, and the caller "
             + ofCaller + (ofCaller.max() < Versions.OWN.min() ? THROUGH_LAST_RELEASE : ""));
+  }
+
+  /** Adds the advice to the refusal by a server that may be too old to know it. */
+  static Refusal withAdvice(Refusal refusal) {
+    return RefusalFrames.reasonOf(refusal) == RefusalReason.VERSION_MISMATCH
+        ? RefusalFrames.of(
+            RefusalReason.VERSION_MISMATCH, refusal.getExplanation() + THROUGH_LAST_RELEASE)
+        : refusal;
   }
 
   private static Versions versions(Hello hello) {

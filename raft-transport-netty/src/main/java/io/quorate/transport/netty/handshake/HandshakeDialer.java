@@ -85,7 +85,8 @@ final class HandshakeDialer extends HandshakeHandler {
           finish(keepAliveAfter(welcome), () -> outcome.welcomed(connection()));
         }
         case REFUSAL -> {
-          Refusal refusal = RefusalFrames.printable(frame.header(Refusal.parser()));
+          Refusal refusal =
+              Handshake.withAdvice(RefusalFrames.printable(frame.header(Refusal.parser())));
           caller.onRefusal(refusal, connection());
           outcome.refused(refusal);
           connection().closeRefused(refusal);

@@ -23,6 +23,9 @@ public abstract class InflightRequest implements Batch.Item {
   /** True if the server may have received the request. */
   protected boolean sent;
 
+  /** True if the request was sent to a server of preview 10, whose texts tell the causes. */
+  protected boolean isForPreview10;
+
   private long id;
 
   protected InflightRequest(Fields fields, long madeAt, long deadlineNanos) {

@@ -4,6 +4,7 @@ package io.quorate.transport.netty.link;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import io.quorate.client.Preview10Texts;
+import io.quorate.message.ServerMessage.Ping;
 import io.quorate.model.Bytes;
 import io.quorate.spi.Unreachable;
 import io.quorate.transport.netty.NodeAddress;
@@ -83,6 +84,7 @@ final class OpenRequests {
   }
 
   private boolean write(InflightRequest request, Connection open, BatchWriter batches) {
+    request.isForPreview10 = open.version() == Ping.LAST_PROTOCOL;
     request.beforeWrite();
     request.prepare(++lastId);
     if (Batch.canHold(request)) {
@@ -149,7 +151,8 @@ final class OpenRequests {
       // The request had timed out before the response arrived.
       return;
     }
-    if (header.getTooLarge() || Preview10Texts.isTooLarge(header.getFailure())) {
+    if (header.getTooLarge()
+        || (request.isForPreview10 && Preview10Texts.isTooLarge(header.getFailure()))) {
       request.fail(Delivery.ANSWER_TOO_LARGE, Unreachable.of(header.getFailure()));
     } else if (header.hasFailure()) {
       request.fail(header.getFailure());

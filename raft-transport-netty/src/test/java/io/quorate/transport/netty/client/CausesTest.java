@@ -1,12 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.client;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.quorate.Codec;
+import io.quorate.Entry;
+import io.quorate.RaftException;
+import io.quorate.RaftNode;
 import io.quorate.RaftServer;
+import io.quorate.StateMachine;
 import io.quorate.fixtures.Await;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.model.NodeId;
 import io.quorate.spi.Unreachable.Cause;
+import io.quorate.text.FailureReason;
 import io.quorate.transport.netty.RaftClient;
 import io.quorate.transport.netty.Tls;
 import io.quorate.transport.netty.fixtures.Authority;
@@ -19,6 +26,7 @@ import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,6 +63,36 @@ class CausesTest {
         .start()) {
       awaitCause(Cause.WRONG_SERVER, client("other", address).tls(ofClient));
       awaitCause(Cause.CERTIFICATE, client("cluster", address).tls(foreign));
+    }
+  }
+
+  @Test
+  void theWordsOfAnApplicationStayAsTheyAre() throws IOException {
+    String words = "the servers have no seats: try again later";
+    NodeId self = NodeId.of("a");
+    StateMachine<Long, Long> full = new StateMachine<>() {
+      @Override
+      public void validate(Long command) {
+        throw new IllegalArgumentException(words);
+      }
+
+      @Override
+      public Long apply(Entry<Long> entry) {
+        return entry.command();
+      }
+    };
+    try (var _ = RaftNode.builder(full, Codec.int64())
+            .transport(Untimed.transport("cluster", self).listen(address).build())
+            .storage(MemoryLogStorage.create())
+            .clients(Codec.int64())
+            .seeds(Map.of(self, address))
+            .start();
+        var client = client("cluster", address).timeout(Await.LIMIT).build()) {
+      assertThatThrownBy(() -> client.propose(1L).join())
+          .cause()
+          .hasMessageEndingWith(words)
+          .extracting(RaftException::reasonOf)
+          .isEqualTo(FailureReason.OTHER);
     }
   }
 

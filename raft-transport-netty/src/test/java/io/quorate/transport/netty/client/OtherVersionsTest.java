@@ -2,6 +2,7 @@
 package io.quorate.transport.netty.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.client.ClientRequest;
 import io.quorate.message.AppendEntries;
@@ -28,8 +29,11 @@ import io.quorate.transport.netty.fixtures.Untimed;
 import io.quorate.transport.netty.handshake.Dialer;
 import io.quorate.transport.netty.handshake.RawEnd;
 import io.quorate.transport.netty.link.ClientLink;
+import io.quorate.transport.netty.link.RequestFailedException;
+import io.quorate.transport.netty.link.RequestFailedException.Delivery;
 import io.quorate.transport.netty.proto.Challenge;
 import io.quorate.transport.netty.proto.Refusal;
+import io.quorate.transport.netty.proto.ResponseHeader;
 import io.quorate.transport.netty.proto.Welcome;
 import io.quorate.transport.netty.settings.NetworkSettings;
 import io.quorate.transport.netty.threads.NetworkThread;
@@ -46,6 +50,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Servers and clients meet ends of other releases, whose frames the test writes. */
 @ExtendWith(LeaksFail.class)
@@ -126,6 +132,40 @@ class OtherVersionsTest {
         assertThat(refusal.getExplanation())
             .contains("to preview 10 first", "start the newest release");
         assertThat(recorder.nextEvent()).endsWith(refusal.getExplanation());
+      }
+    }
+  }
+
+  @Test
+  @DisplayName("a client adds the way to the refusal by a server of preview 9")
+  void oldServer() throws Exception {
+    try (ServerSocket server = RawEnd.listen()) {
+      FutureRequest request = send(server, Fields.NONE).get(0);
+      try (RawEnd end = RawEnd.accept(server)) {
+        assertThat(end.read().type()).isEqualTo(FrameType.HELLO);
+        end.send(FrameType.REFUSAL, RefusalFrames.of(RefusalReason.VERSION_MISMATCH, "any words"));
+        assertThatThrownBy(request.future::get)
+            .hasMessageContainingAll(
+                "any words", "to preview 10 first", "start the newest release");
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, ANSWER_TOO_LARGE", "6, SENT"})
+  void onlyPreview10TellsACauseInWords(int version, Delivery delivery) throws Exception {
+    try (ServerSocket server = RawEnd.listen()) {
+      FutureRequest request = send(server, Fields.NONE).get(0);
+      try (RawEnd end = accept(server, welcome().toBuilder().setVersion(version).build())) {
+        var _ = end.read();
+        end.send(
+            FrameType.RESPONSE,
+            ResponseHeader.newBuilder().setId(1).setFailure("a response of 9 B").build());
+        assertThatThrownBy(request.future::get)
+            .cause()
+            .isInstanceOfSatisfying(
+                RequestFailedException.class,
+                failure -> assertThat(failure.delivery).isEqualTo(delivery));
       }
     }
   }
