@@ -94,6 +94,8 @@ class DatabaseClusterTest {
       3,
       1,
       RaftConfig.builder()
+          // Commands would pile up during the wait, and compact the log right after the election.
+          .restartWait(Duration.ZERO)
           .snapshots(SnapshotPolicy.ON_DEMAND.toBuilder()
               .everyEntries(10)
               .trailingEntries(0)
