@@ -78,6 +78,12 @@ final class FailedCommandWait {
   /** Last entry that this server had certainly applied before it started. */
   private final long appliedBefore;
 
+  /**
+   * Index of the last outcome that has overruled a failure of this server. Doubtful failures before
+   * it get no vote, because a server with a backlog would never catch up at one round for each.
+   */
+  private long overruledAt;
+
   private final FailedCommandsLeftOut leftOut;
 
   FailedCommandWait(NodeState state) {
@@ -131,7 +137,9 @@ final class FailedCommandWait {
         || (failed.isStored() && !state.persistence.isFailureDurable(failed.index()))) {
       return null;
     }
-    return !failed.isDoubtful() || state.log.termAt(failed.index()) == state.currentTerm
+    return !failed.isDoubtful()
+            || (state.log.termAt(failed.index()) == state.currentTerm
+                && failed.index() > overruledAt)
         ? failed
         : null;
   }
@@ -234,6 +242,8 @@ final class FailedCommandWait {
       failed = null; // The state machine still has to receive the command, or a no-op instead.
     } else if (countsAsApplied(entry, decided)) {
       if (entry.next != null) {
+        overruledAt =
+            decided.outcome().failed() ? overruledAt : Math.max(overruledAt, decided.at());
         goOn(new Effect.TryAgain(entry.index(), Attempt.LAST, decided.outcome()));
       }
     } else if (leftOut.add(decided)) {
@@ -260,7 +270,7 @@ final class FailedCommandWait {
     long settledTerm = Math.max(state.settledTerm, state.log.termAt(state.commitIndex));
     if (entry.appliedBefore) {
       tryAgain(entry, Attempt.LAST);
-    } else if (settledTerm > state.log.termAt(entry.index())) {
+    } else if (settledTerm > state.log.termAt(entry.index()) || entry.index() <= overruledAt) {
       tryAgain(entry, Attempt.LENIENT);
     }
   }

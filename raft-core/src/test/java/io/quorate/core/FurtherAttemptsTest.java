@@ -119,6 +119,18 @@ class FurtherAttemptsTest {
   }
 
   @Test
+  @DisplayName("an overruled server passes the doubtful failures of its backlog without a vote")
+  void backlog() {
+    Server server = follower(FAILED, LENIENT);
+    commit(server, APPLIED);
+    server.step(new Input.ApplyFailed(new CommandOutcome(3, true, "too deep"), LENIENT));
+    List<Effect> effects = server.settle();
+
+    assertThat(votes(effects)).doesNotContain(3L);
+    assertThat(attempts(effects)).containsExactly(new Effect.TryAgain(3, LENIENT, null));
+  }
+
+  @Test
   @DisplayName("a later term withdraws a doubtful vote, and its first commit brings an attempt")
   void laterTerm() {
     Server server = follower(FAILED, LENIENT);

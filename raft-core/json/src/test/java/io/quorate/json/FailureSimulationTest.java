@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletionException;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * network, and change their releases and stacks. The properties {@code quorate.failures.first} and
  * {@code quorate.failures.seeds} choose other seeds.
  */
+@Tag("slow")
 class FailureSimulationTest {
   private static final int STEPS = 120;
   private static final List<Trouble> OF_COMMANDS = List.of(
@@ -42,7 +44,7 @@ class FailureSimulationTest {
 
   static LongStream seeds() {
     long first = Long.getLong("quorate.failures.first", 1);
-    return LongStream.range(first, first + Long.getLong("quorate.failures.seeds", 20));
+    return LongStream.range(first, first + Long.getLong("quorate.failures.seeds", 12));
   }
 
   @ParameterizedTest

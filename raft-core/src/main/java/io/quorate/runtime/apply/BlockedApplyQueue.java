@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.apply;
 
+import io.quorate.core.api.Attempt;
 import io.quorate.core.api.Input;
 import io.quorate.model.LogEntry;
 import io.quorate.runtime.apply.ApplyWorker.Entries;
@@ -115,6 +116,12 @@ final class BlockedApplyQueue<C, R> {
   void onCommandFailed(Failed<C, R> command) {
     failed = command;
     overdueAt = workers.nanoTime() + TIMEOUT_NANOS;
+    if (command.report.next() != Attempt.LENIENT) {
+      log(command);
+    }
+  }
+
+  private void log(Failed<C, R> command) {
     Failures.log(
         LOG,
         name + ": the state machine has failed on entry " + command.entry().index(),
@@ -122,7 +129,11 @@ final class BlockedApplyQueue<C, R> {
   }
 
   /** Notes that the failed command counts as failed everywhere, or gets a further attempt. */
-  void onDecided() {
+  void onDecided(boolean countsAsFailed) {
+    // A doubtful failure is no error if a further attempt succeeds.
+    if (countsAsFailed && failed != null && failed.report.next() == Attempt.LENIENT) {
+      log(failed);
+    }
     failed = null;
   }
 

@@ -215,7 +215,7 @@ final class EntryApplier<C, R> {
 
   /** Continues after the failed command, which now counts as failed everywhere. */
   void resumeAfter(Failed<C, R> command) throws NodeFailure {
-    blockedQueue.onDecided();
+    blockedQueue.onDecided(/* countsAsFailed= */ true);
     addToTransaction(command.entry(), null);
     commands.onFailed(command.entry(), command.failure());
     if (command.proposal() != null) {
@@ -230,7 +230,7 @@ final class EntryApplier<C, R> {
 
   /** Repeats the call that has failed, and continues from there unless that fails again. */
   void tryAgain(Failed<C, R> failed, Effect.TryAgain order) throws NodeFailure {
-    blockedQueue.onDecided();
+    blockedQueue.onDecided(order.outcome() != null && order.outcome().failed());
     addToTransaction(failed.entry(), failed.proposal());
     commands.use(order.attempt());
     try {
