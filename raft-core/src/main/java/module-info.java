@@ -98,6 +98,9 @@ module io.quorate {
       io.quorate.transport.netty;
   exports io.quorate.directory to
       quorate.cli;
+  exports io.quorate.message.types to
+      io.quorate.testing,
+      io.quorate.transport.netty;
   exports io.quorate.model.internal to
       quorate.cli,
       io.quorate.json,
@@ -113,7 +116,7 @@ module io.quorate {
       io.quorate.transport.netty;
 
   // The contract kits name the field in which a message or a stored value differs.
-  opens io.quorate.message to
+  opens io.quorate.message.types to
       io.quorate.testing;
   opens io.quorate.model to
       io.quorate.testing;

@@ -3,7 +3,7 @@ package io.quorate.client;
 
 import io.quorate.CommandDecision;
 import io.quorate.ReadConsistency;
-import io.quorate.message.AdminRequest;
+import io.quorate.message.types.AdminRequest;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryId;
 import io.quorate.model.GroupId;

@@ -2,7 +2,7 @@
 package io.quorate.client;
 
 import io.quorate.Codec;
-import io.quorate.message.Propose;
+import io.quorate.message.types.Propose;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryKind;
 import io.quorate.session.SessionCommand;

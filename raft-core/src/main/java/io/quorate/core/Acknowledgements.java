@@ -6,10 +6,10 @@ import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
 import io.quorate.core.progress.FollowerDiskIdentity;
 import io.quorate.core.progress.Progress;
-import io.quorate.message.AppendEntriesResponse;
-import io.quorate.message.AppendEntriesResponse.Accepted;
-import io.quorate.message.AppendEntriesResponse.Refused;
-import io.quorate.message.InstallSnapshotResponse;
+import io.quorate.message.types.AppendEntriesResponse;
+import io.quorate.message.types.AppendEntriesResponse.Accepted;
+import io.quorate.message.types.AppendEntriesResponse.Refused;
+import io.quorate.message.types.InstallSnapshotResponse;
 import io.quorate.model.NodeId;
 import org.jspecify.annotations.Nullable;
 

@@ -2,12 +2,12 @@
 package io.quorate.core;
 
 import io.quorate.core.FailedCommandWait.Failed;
-import io.quorate.message.AppendEntries;
-import io.quorate.message.AppendEntriesResponse;
-import io.quorate.message.AppendEntriesResponse.Accepted;
-import io.quorate.message.AppendEntriesResponse.Refused;
-import io.quorate.message.AppendEntriesResponse.Result;
-import io.quorate.message.FollowerReport;
+import io.quorate.message.types.AppendEntries;
+import io.quorate.message.types.AppendEntriesResponse;
+import io.quorate.message.types.AppendEntriesResponse.Accepted;
+import io.quorate.message.types.AppendEntriesResponse.Refused;
+import io.quorate.message.types.AppendEntriesResponse.Result;
+import io.quorate.message.types.FollowerReport;
 import io.quorate.model.EntryId;
 import org.jspecify.annotations.Nullable;
 

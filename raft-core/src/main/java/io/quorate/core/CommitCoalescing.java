@@ -5,7 +5,7 @@ import io.quorate.core.Role.Leader;
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
 import io.quorate.core.progress.Progress;
-import io.quorate.message.CheckMessage.CommitDelay;
+import io.quorate.message.types.CheckMessage.CommitDelay;
 import io.quorate.model.NodeId;
 
 /**

@@ -2,7 +2,7 @@
 package io.quorate.core;
 
 import io.quorate.core.api.Effect;
-import io.quorate.message.Ruling;
+import io.quorate.message.types.Ruling;
 import io.quorate.model.ClusterConfiguration;
 
 /**

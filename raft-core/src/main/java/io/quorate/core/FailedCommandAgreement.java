@@ -9,7 +9,7 @@ import io.quorate.core.api.Attempt;
 import io.quorate.core.api.FailedCommandOpen;
 import io.quorate.core.api.Input;
 import io.quorate.core.progress.Progress;
-import io.quorate.message.FollowerReport;
+import io.quorate.message.types.FollowerReport;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
 import io.quorate.model.internal.CommandOutcome;

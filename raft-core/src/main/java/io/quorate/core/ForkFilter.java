@@ -4,9 +4,9 @@ package io.quorate.core;
 import io.quorate.core.Role.Follower;
 import io.quorate.core.Role.Leader;
 import io.quorate.core.api.Effect;
-import io.quorate.message.AppendEntries;
-import io.quorate.message.InstallSnapshot;
 import io.quorate.message.Message;
+import io.quorate.message.types.AppendEntries;
+import io.quorate.message.types.InstallSnapshot;
 import io.quorate.model.Fork;
 import org.jspecify.annotations.Nullable;
 

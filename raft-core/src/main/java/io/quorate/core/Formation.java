@@ -2,7 +2,7 @@
 package io.quorate.core;
 
 import io.quorate.core.api.Effect;
-import io.quorate.message.SeedReport;
+import io.quorate.message.types.SeedReport;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;
 import io.quorate.model.Member;

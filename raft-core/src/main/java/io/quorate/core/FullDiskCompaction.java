@@ -7,7 +7,7 @@ import io.quorate.core.api.SnapshotNeed.Compaction;
 import io.quorate.core.api.SnapshotNeed.Copy;
 import io.quorate.core.progress.FullDiskFollower;
 import io.quorate.core.progress.Progress;
-import io.quorate.message.CoreMessage.WakeUp;
+import io.quorate.message.types.CoreMessage.WakeUp;
 import io.quorate.model.NodeId;
 
 /**

@@ -6,7 +6,7 @@ import io.quorate.core.api.Effect;
 import io.quorate.core.api.TransferRequest;
 import io.quorate.core.progress.Progress;
 import io.quorate.core.quorum.Quorum;
-import io.quorate.message.TimeoutNow;
+import io.quorate.message.types.TimeoutNow;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
 import java.util.ArrayList;

@@ -10,7 +10,7 @@ import io.quorate.core.api.Effect;
 import io.quorate.core.progress.CatchUp;
 import io.quorate.core.progress.Progress;
 import io.quorate.core.quorum.Quorum;
-import io.quorate.message.TimeoutNow;
+import io.quorate.message.types.TimeoutNow;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.Member;
 import io.quorate.model.MembershipChange;

@@ -2,9 +2,9 @@
 package io.quorate.core;
 
 import io.quorate.core.api.Effect;
-import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.Message;
-import io.quorate.message.SeedReport;
+import io.quorate.message.types.AppendEntriesResponse;
+import io.quorate.message.types.SeedReport;
 import io.quorate.model.HardState;
 import io.quorate.model.LogEntry;
 import io.quorate.model.RecoveredLog;

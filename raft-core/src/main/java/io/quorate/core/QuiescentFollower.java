@@ -2,8 +2,8 @@
 package io.quorate.core;
 
 import io.quorate.core.api.Input;
-import io.quorate.message.CoreMessage.Call;
 import io.quorate.message.Message;
+import io.quorate.message.types.CoreMessage.Call;
 import io.quorate.model.NodeId;
 import java.util.List;
 import java.util.Set;

@@ -4,7 +4,7 @@ package io.quorate.core;
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.ReadRequest;
 import io.quorate.core.api.Refusal;
-import io.quorate.message.ReadIndexResponse;
+import io.quorate.message.types.ReadIndexResponse;
 import io.quorate.model.NodeId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core;
 
-import io.quorate.message.CopiedEntries;
-import io.quorate.message.CopyEntries;
+import io.quorate.message.types.CopiedEntries;
+import io.quorate.message.types.CopyEntries;
 import io.quorate.model.EntryId;
 import io.quorate.model.LogId;
 import io.quorate.model.NodeId;

@@ -4,8 +4,8 @@ package io.quorate.core;
 import static java.util.Objects.requireNonNull;
 
 import io.quorate.core.Role.Leader;
-import io.quorate.message.CopiedEntries;
-import io.quorate.message.CopyEntries;
+import io.quorate.message.types.CopiedEntries;
+import io.quorate.message.types.CopyEntries;
 import io.quorate.model.LogEntry;
 import io.quorate.model.NodeId;
 import java.util.List;

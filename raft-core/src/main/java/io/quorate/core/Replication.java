@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.quorate.core.Role.Leader;
 import io.quorate.core.progress.Progress;
-import io.quorate.message.AppendEntries;
+import io.quorate.message.types.AppendEntries;
 import io.quorate.model.EntryId;
 import io.quorate.model.LogEntry;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.quorate.core.api.Effect;
 import io.quorate.core.api.FailedCommandAdvice;
 import io.quorate.core.api.StopReason;
 import io.quorate.core.progress.Progress;
-import io.quorate.message.TimeoutNow;
+import io.quorate.message.types.TimeoutNow;
 import io.quorate.model.NodeId;
 import org.jspecify.annotations.Nullable;
 

@@ -5,7 +5,7 @@ import io.quorate.core.api.Effect;
 import io.quorate.core.api.SnapshotNeed;
 import io.quorate.core.progress.Progress;
 import io.quorate.core.progress.Progress.Next;
-import io.quorate.message.InstallSnapshot;
+import io.quorate.message.types.InstallSnapshot;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.SnapshotMetadata;
 import java.util.List;

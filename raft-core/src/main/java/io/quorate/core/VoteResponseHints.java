@@ -3,7 +3,7 @@ package io.quorate.core;
 
 import io.quorate.core.Role.Follower;
 import io.quorate.core.Role.PreCandidate;
-import io.quorate.message.CoreMessage.Call;
+import io.quorate.message.types.CoreMessage.Call;
 import io.quorate.model.NodeId;
 import java.util.List;
 import java.util.Map;

@@ -10,7 +10,7 @@ import io.quorate.core.api.WaitLimits;
 import io.quorate.core.clock.WaitTimer;
 import io.quorate.core.waits.WaitBackoff;
 import io.quorate.core.waits.WaitVerdict;
-import io.quorate.message.AppendEntries;
+import io.quorate.message.types.AppendEntries;
 import io.quorate.model.LogEntry;
 import io.quorate.model.NodeId;
 import org.jspecify.annotations.Nullable;

@@ -3,7 +3,7 @@ package io.quorate.core;
 
 import io.quorate.core.Role.Leader;
 import io.quorate.core.progress.Progress;
-import io.quorate.message.FollowerReport;
+import io.quorate.message.types.FollowerReport;
 
 /**
  * The rules for witnesses. A witness stores the log and votes like any other voter, but has no

@@ -1,6 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.message;
 
+import io.quorate.message.types.CoreMessage;
+import io.quorate.message.types.ForwardingMessage;
+import io.quorate.message.types.Preview10;
+import io.quorate.message.types.ServerMessage;
+import io.quorate.message.types.SnapshotChunk;
+import io.quorate.message.types.SnapshotChunkResponse;
 import io.quorate.model.GroupId;
 import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
@@ -58,5 +64,14 @@ public sealed interface Message
    */
   default long weight() {
     return 0;
+  }
+
+  /**
+   * Returns whether this message should travel apart from the others, if the transport has a second
+   * connection. That is so for the parts of a snapshot, behind which no heartbeat should wait, and
+   * for news that must pass a clogged connection.
+   */
+  default boolean isOutOfBand() {
+    return this instanceof SnapshotChunk || this instanceof CoreMessage.Replaced;
   }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.message;
 
+import io.quorate.message.types.MessageEncoder;
+import io.quorate.message.types.Preview10;
 import io.quorate.model.Bytes;
 
 /**

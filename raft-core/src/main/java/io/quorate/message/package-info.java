@@ -1,13 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The messages that servers send to each other. Each message is a record that implements
- * {@link io.quorate.message.Message}.
- *
- * <p>A message contains only data. {@code io.quorate.core} creates and handles the messages, and a
- * {@link io.quorate.spi.Transport} carries them.
- *
- * <p>The paper is "In Search of an Understandable Consensus Algorithm" by Ongaro and Ousterhout. A
- * reference such as §6.4 names a section of Ongaro's dissertation.
+ * What a {@link io.quorate.spi.Transport} sees of the messages between servers: their sender and
+ * receiver in {@link io.quorate.message.Message}, and their bytes in
+ * {@link io.quorate.message.MessageCodec}.
  */
 @NullMarked
 package io.quorate.message;

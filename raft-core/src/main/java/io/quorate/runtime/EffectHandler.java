@@ -3,7 +3,7 @@ package io.quorate.runtime;
 
 import io.quorate.client.GroupIdentity;
 import io.quorate.core.api.Effect;
-import io.quorate.message.Ruling.Blame;
+import io.quorate.message.types.Ruling.Blame;
 import io.quorate.model.LogEntry;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;

@@ -3,9 +3,9 @@ package io.quorate.runtime;
 
 import io.quorate.client.UrgentCommands;
 import io.quorate.message.Message;
-import io.quorate.message.Propose;
-import io.quorate.message.SnapshotChunk;
-import io.quorate.message.SnapshotChunkResponse;
+import io.quorate.message.types.Propose;
+import io.quorate.message.types.SnapshotChunk;
+import io.quorate.message.types.SnapshotChunkResponse;
 import io.quorate.runtime.backpressure.ByteBudget;
 import io.quorate.runtime.backpressure.NodeMemory;
 import io.quorate.runtime.context.LoopTask;

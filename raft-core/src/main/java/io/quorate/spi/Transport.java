@@ -40,9 +40,8 @@ import org.jspecify.annotations.Nullable;
  * matter.
  *
  * <p>Messages from one server to another arrive in the order in which they were sent, unless a
- * message is lost. {@link io.quorate.message.SnapshotChunk}s are an exception. They are sent
- * separately, so that a heartbeat never waits behind them, and should keep their order among
- * themselves. The Netty transport also sends the news for a replaced leader that way.
+ * message is lost. Those that are {@linkplain Message#isOutOfBand out of band} need to keep their
+ * order only among themselves.
  *
  * <p>Messages are never changed, and never delivered to the wrong server. Both servers check the
  * cluster and the node id when they connect.
@@ -126,9 +125,9 @@ public interface Transport extends AutoCloseable {
      * complete. Heartbeats wait behind it, so the report delays elections. It never confirms a
      * lease or a read.
      *
-     * <p>The transport repeats the call about every 50 ms while bytes arrive, but not for a
-     * {@link io.quorate.message.SnapshotChunk}. Without these calls, a message must arrive within
-     * the election timeout. Must not block or throw an exception.
+     * <p>The transport repeats the call about every 50 ms while bytes arrive, but not for one that
+     * is {@linkplain Message#isOutOfBand out of band}. Without these calls, a message must arrive
+     * within the election timeout. Must not block or throw an exception.
      */
     default void bytesArriving(NodeId from) {}
 
@@ -235,10 +234,6 @@ public interface Transport extends AutoCloseable {
    * Returns how long a seed without data listens before it forms the cluster of a group. A cluster
    * that has grown beyond its seeds may exist already, and its members need time to call. Must not
    * block.
-   *
-   * <p>A transport that refuses such a member, because it cannot tell the number yet, should pass a
-   * {@link io.quorate.message.SeedReport} of a formed cluster to the receiver in its name. The seed
-   * then goes on listening.
    *
    * @param seeds all seeds, including this server
    * @param usual time for a transport that knows nothing about its callers

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.quorate.message.Message;
 import io.quorate.message.MessageCodec;
-import io.quorate.message.SeedReport;
+import io.quorate.message.types.SeedReport;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;

@@ -8,8 +8,8 @@ import static io.quorate.core.Server.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.api.CoreOptions;
-import io.quorate.message.AppendEntries;
 import io.quorate.message.Message;
+import io.quorate.message.types.AppendEntries;
 import io.quorate.model.RecoveredLog;
 import java.util.ArrayDeque;
 import org.junit.jupiter.api.Test;

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
-import io.quorate.message.AppendEntriesResponse.Refused;
+import io.quorate.message.types.AppendEntriesResponse.Refused;
 import io.quorate.model.EntryId;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;

@@ -8,7 +8,7 @@ import static io.quorate.core.Server.sent;
 import static io.quorate.core.Server.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.message.AppendEntries;
+import io.quorate.message.types.AppendEntries;
 import io.quorate.model.RecoveredLog;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;

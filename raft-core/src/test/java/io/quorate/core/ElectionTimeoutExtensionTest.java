@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
-import io.quorate.message.RequestVoteResponse;
+import io.quorate.message.types.RequestVoteResponse;
 import io.quorate.model.EntryId;
 import io.quorate.model.LogId;
 import io.quorate.model.NodeId;

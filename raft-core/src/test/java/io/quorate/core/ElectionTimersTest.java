@@ -12,8 +12,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.api.CoreOptions;
 import io.quorate.core.api.Input;
-import io.quorate.message.RequestVote;
-import io.quorate.message.TimeoutNow;
+import io.quorate.message.types.RequestVote;
+import io.quorate.message.types.TimeoutNow;
 import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;

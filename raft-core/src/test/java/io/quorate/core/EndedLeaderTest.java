@@ -9,10 +9,10 @@ import static io.quorate.core.Server.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.api.Input;
-import io.quorate.message.PreVote;
-import io.quorate.message.PreVoteResponse;
-import io.quorate.message.RequestVote;
-import io.quorate.message.RequestVoteResponse;
+import io.quorate.message.types.PreVote;
+import io.quorate.message.types.PreVoteResponse;
+import io.quorate.message.types.RequestVote;
+import io.quorate.message.types.RequestVoteResponse;
 import io.quorate.model.EntryId;
 import io.quorate.model.LogId;
 import io.quorate.model.Member;

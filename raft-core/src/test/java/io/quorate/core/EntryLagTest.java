@@ -9,12 +9,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
-import io.quorate.message.AppendEntries;
-import io.quorate.message.AppendEntriesResponse;
-import io.quorate.message.AppendEntriesResponse.Accepted;
-import io.quorate.message.AppendEntriesResponse.Refused;
-import io.quorate.message.FollowerReport;
-import io.quorate.message.RequestVoteResponse;
+import io.quorate.message.types.AppendEntries;
+import io.quorate.message.types.AppendEntriesResponse;
+import io.quorate.message.types.AppendEntriesResponse.Accepted;
+import io.quorate.message.types.AppendEntriesResponse.Refused;
+import io.quorate.message.types.FollowerReport;
+import io.quorate.message.types.RequestVoteResponse;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;

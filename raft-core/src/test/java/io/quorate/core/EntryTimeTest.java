@@ -10,12 +10,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
-import io.quorate.message.AppendEntriesResponse;
-import io.quorate.message.AppendEntriesResponse.Accepted;
-import io.quorate.message.FollowerReport;
-import io.quorate.message.InstallSnapshot;
 import io.quorate.message.Message;
-import io.quorate.message.RequestVoteResponse;
+import io.quorate.message.types.AppendEntriesResponse;
+import io.quorate.message.types.AppendEntriesResponse.Accepted;
+import io.quorate.message.types.FollowerReport;
+import io.quorate.message.types.InstallSnapshot;
+import io.quorate.message.types.RequestVoteResponse;
 import io.quorate.model.EntryId;
 import io.quorate.model.HardState;
 import io.quorate.model.LogEntry;

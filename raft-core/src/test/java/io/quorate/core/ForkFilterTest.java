@@ -12,10 +12,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
-import io.quorate.message.AppendEntries;
 import io.quorate.message.Message;
-import io.quorate.message.RequestVote;
-import io.quorate.message.RequestVoteResponse;
+import io.quorate.message.types.AppendEntries;
+import io.quorate.message.types.RequestVote;
+import io.quorate.message.types.RequestVoteResponse;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;
 import io.quorate.model.Fork;

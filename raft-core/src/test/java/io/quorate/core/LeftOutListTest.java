@@ -15,7 +15,7 @@ import io.quorate.core.api.InitialState;
 import io.quorate.core.api.Input;
 import io.quorate.core.log.FailedCommandList;
 import io.quorate.core.log.FailedCommandOutcomes;
-import io.quorate.message.InstallSnapshot;
+import io.quorate.message.types.InstallSnapshot;
 import io.quorate.model.ClusterNumber;
 import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;

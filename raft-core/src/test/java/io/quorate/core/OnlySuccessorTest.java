@@ -12,8 +12,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.api.CoreOptions;
 import io.quorate.core.api.Input;
-import io.quorate.message.PreVote;
-import io.quorate.message.PreVoteResponse;
+import io.quorate.message.types.PreVote;
+import io.quorate.message.types.PreVoteResponse;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;
 import io.quorate.model.LogId;

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.api.Outbox;
 import io.quorate.core.progress.FollowerContact;
 import io.quorate.core.progress.Progress;
-import io.quorate.message.FollowerReport;
+import io.quorate.message.types.FollowerReport;
 import io.quorate.model.StateDifference;
 import io.quorate.model.StateDigest;
 import java.util.function.Consumer;

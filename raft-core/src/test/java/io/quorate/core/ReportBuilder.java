@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core;
 
-import io.quorate.message.FollowerReport;
+import io.quorate.message.types.FollowerReport;
 import io.quorate.model.StateDigest;
 
 /** Builds a {@link FollowerReport}, so that a test names only the facts that matter to it. */

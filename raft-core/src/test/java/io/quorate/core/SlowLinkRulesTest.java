@@ -13,10 +13,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
-import io.quorate.message.AppendEntries;
-import io.quorate.message.AppendEntriesResponse.Refused;
-import io.quorate.message.CopiedEntries;
-import io.quorate.message.CopyEntries;
+import io.quorate.message.types.AppendEntries;
+import io.quorate.message.types.AppendEntriesResponse.Refused;
+import io.quorate.message.types.CopiedEntries;
+import io.quorate.message.types.CopyEntries;
 import io.quorate.model.EntryId;
 import io.quorate.model.LogEntry;
 import io.quorate.model.LogId;

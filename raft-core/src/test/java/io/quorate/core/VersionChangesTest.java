@@ -14,7 +14,7 @@ import io.quorate.core.api.CoreOptions;
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.InitialState;
 import io.quorate.core.api.Input;
-import io.quorate.message.AppendEntriesResponse.Accepted;
+import io.quorate.message.types.AppendEntriesResponse.Accepted;
 import io.quorate.model.Announcement;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;

@@ -7,11 +7,11 @@ import static io.quorate.core.Server.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.api.Input;
-import io.quorate.message.AppendEntriesResponse;
-import io.quorate.message.AppendEntriesResponse.Accepted;
-import io.quorate.message.AppendEntriesResponse.Refused;
-import io.quorate.message.AppendEntriesResponse.Result;
-import io.quorate.message.FollowerReport;
+import io.quorate.message.types.AppendEntriesResponse;
+import io.quorate.message.types.AppendEntriesResponse.Accepted;
+import io.quorate.message.types.AppendEntriesResponse.Refused;
+import io.quorate.message.types.AppendEntriesResponse.Result;
+import io.quorate.message.types.FollowerReport;
 import io.quorate.model.Announcement;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;

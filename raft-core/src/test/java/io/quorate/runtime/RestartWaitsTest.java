@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.RaftConfig;
 import io.quorate.fixtures.FaultyStorage;
-import io.quorate.message.PreVoteResponse;
+import io.quorate.message.types.PreVoteResponse;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;

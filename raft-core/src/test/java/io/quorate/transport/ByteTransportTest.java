@@ -10,8 +10,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.message.Message;
 import io.quorate.message.MessageCodec;
-import io.quorate.message.SeedReport;
-import io.quorate.message.ServerMessage.StatusResponse;
+import io.quorate.message.types.SeedReport;
+import io.quorate.message.types.ServerMessage.StatusResponse;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;

@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.message.Message;
-import io.quorate.message.Preview10;
-import io.quorate.message.TimeoutNow;
+import io.quorate.message.types.Preview10;
+import io.quorate.message.types.TimeoutNow;
 import io.quorate.model.ClusterNumber;
 import io.quorate.model.ClusterView;
 import io.quorate.model.GroupId;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core.api;
 
-import io.quorate.message.Ruling.Blame;
+import io.quorate.message.types.Ruling.Blame;
 import io.quorate.model.NodeId;
 import java.util.Collections;
 import java.util.Map;

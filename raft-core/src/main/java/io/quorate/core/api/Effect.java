@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core.api;
 
-import io.quorate.message.CoreMessage;
-import io.quorate.message.InstallSnapshot;
 import io.quorate.message.Message;
-import io.quorate.message.Ruling;
+import io.quorate.message.types.CoreMessage;
+import io.quorate.message.types.InstallSnapshot;
+import io.quorate.message.types.Ruling;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;
 import io.quorate.model.EntryId;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core.progress;
 
-import io.quorate.message.CheckMessage.DigestReport;
-import io.quorate.message.Ruling;
+import io.quorate.message.types.CheckMessage.DigestReport;
+import io.quorate.message.types.Ruling;
 import io.quorate.model.StateDifference;
 import io.quorate.model.StateDigest;
 import java.util.TreeMap;

@@ -2,7 +2,7 @@
 package io.quorate.core.progress;
 
 import io.quorate.core.log.FailedCommandOutcomes;
-import io.quorate.message.FollowerReport;
+import io.quorate.message.types.FollowerReport;
 
 /**
  * What a follower has ever told this leader that it has applied, also before a restart.

@@ -2,7 +2,7 @@
 package io.quorate.core.progress;
 
 import io.quorate.core.log.FailedCommandOutcomes;
-import io.quorate.message.FollowerReport;
+import io.quorate.message.types.FollowerReport;
 
 /** The commit index that a leader has told one follower, and the one that it may tell. */
 public final class FollowerCommit {

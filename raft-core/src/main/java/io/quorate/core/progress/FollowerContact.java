@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core.progress;
 
-import io.quorate.message.FollowerReport;
+import io.quorate.message.types.FollowerReport;
 import io.quorate.model.StateDifference;
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,7 @@ package io.quorate.core.progress;
 
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.Outbox;
-import io.quorate.message.FollowerReport;
+import io.quorate.message.types.FollowerReport;
 import io.quorate.model.NodeId;
 
 /** The snapshot that is on its way from the leader to one follower, if there is one. */

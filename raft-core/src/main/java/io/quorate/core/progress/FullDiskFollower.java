@@ -2,7 +2,7 @@
 package io.quorate.core.progress;
 
 import io.quorate.core.api.CoreOptions;
-import io.quorate.message.FollowerReport;
+import io.quorate.message.types.FollowerReport;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core.progress;
 
-import io.quorate.message.AppendEntries;
+import io.quorate.message.types.AppendEntries;
 import io.quorate.model.NodeId;
 import org.jspecify.annotations.Nullable;
 

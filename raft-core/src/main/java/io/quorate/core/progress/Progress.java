@@ -5,7 +5,7 @@ import io.quorate.core.api.CoreOptions;
 import io.quorate.core.api.Outbox;
 import io.quorate.core.log.EntryFetch;
 import io.quorate.core.log.RaftLog;
-import io.quorate.message.AppendEntriesResponse.Refused;
+import io.quorate.message.types.AppendEntriesResponse.Refused;
 import io.quorate.model.LogEntry;
 import io.quorate.model.NodeId;
 import java.util.List;

@@ -5,7 +5,7 @@ import static io.quorate.core.api.WaitLimits.NEVER;
 
 import io.quorate.core.api.CoreOptions;
 import io.quorate.core.api.WaitLimits;
-import io.quorate.message.CheckMessage.Wait;
+import io.quorate.message.types.CheckMessage.Wait;
 
 /**
  * The rules for a third voter's offer to lead. If only one follower has callers, nobody can tell

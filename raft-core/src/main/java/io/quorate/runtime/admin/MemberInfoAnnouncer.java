@@ -3,8 +3,8 @@ package io.quorate.runtime.admin;
 
 import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.Input;
-import io.quorate.message.AdminRequest;
-import io.quorate.message.AdminRequest.Announce;
+import io.quorate.message.types.AdminRequest;
+import io.quorate.message.types.AdminRequest.Announce;
 import io.quorate.model.Announcement;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;

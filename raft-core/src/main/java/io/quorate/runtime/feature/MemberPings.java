@@ -2,9 +2,9 @@
 package io.quorate.runtime.feature;
 
 import io.quorate.message.Message;
-import io.quorate.message.SeedReport;
-import io.quorate.message.ServerMessage.Ping;
-import io.quorate.message.ServerMessage.PingResponse;
+import io.quorate.message.types.SeedReport;
+import io.quorate.message.types.ServerMessage.Ping;
+import io.quorate.message.types.ServerMessage.PingResponse;
 import io.quorate.model.Finding;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;

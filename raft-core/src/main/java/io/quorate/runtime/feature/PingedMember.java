@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.feature;
 
-import io.quorate.message.ServerMessage.Ping;
+import io.quorate.message.types.ServerMessage.Ping;
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
 import io.quorate.text.FindingKind;

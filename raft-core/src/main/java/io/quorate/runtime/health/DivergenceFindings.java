@@ -3,7 +3,7 @@ package io.quorate.runtime.health;
 
 import io.quorate.core.api.CoreStatus.FollowerStatus;
 import io.quorate.core.api.DigestVerdicts;
-import io.quorate.message.Ruling.Blame;
+import io.quorate.message.types.Ruling.Blame;
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
 import io.quorate.model.StateDifference;

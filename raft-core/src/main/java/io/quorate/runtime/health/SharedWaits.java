@@ -3,9 +3,9 @@ package io.quorate.runtime.health;
 
 import static io.quorate.core.api.WaitLimits.NEVER;
 
-import io.quorate.message.CheckMessage.Wait;
-import io.quorate.message.CoreMessage.Replaced;
 import io.quorate.message.Message;
+import io.quorate.message.types.CheckMessage.Wait;
+import io.quorate.message.types.CoreMessage.Replaced;
 import io.quorate.model.NodeId;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

@@ -3,7 +3,7 @@ package io.quorate.runtime.multigroup;
 
 import static java.util.Objects.requireNonNull;
 
-import io.quorate.message.ServerHeartbeat;
+import io.quorate.message.types.ServerHeartbeat;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.worker.Workers;

@@ -4,7 +4,7 @@ package io.quorate.runtime.multigroup;
 import io.quorate.core.RaftCore;
 import io.quorate.core.api.CoreStatus;
 import io.quorate.core.quorum.Quorum;
-import io.quorate.message.PreVoteResponse;
+import io.quorate.message.types.PreVoteResponse;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import io.quorate.runtime.context.LoopTask;

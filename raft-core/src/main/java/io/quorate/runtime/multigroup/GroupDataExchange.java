@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.multigroup;
 
-import io.quorate.message.ServerMessage.GroupDataRequest;
-import io.quorate.message.ServerMessage.GroupDataResponse;
-import io.quorate.message.ServerMessage.GroupDataResponse.State;
+import io.quorate.message.types.ServerMessage.GroupDataRequest;
+import io.quorate.message.types.ServerMessage.GroupDataResponse;
+import io.quorate.message.types.ServerMessage.GroupDataResponse.State;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.feature.MemberPings;

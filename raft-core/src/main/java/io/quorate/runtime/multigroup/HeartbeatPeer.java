@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.multigroup;
 
-import io.quorate.message.ServerHeartbeat;
-import io.quorate.message.ServerHeartbeat.Change;
+import io.quorate.message.types.ServerHeartbeat;
+import io.quorate.message.types.ServerHeartbeat.Change;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import java.util.ArrayDeque;

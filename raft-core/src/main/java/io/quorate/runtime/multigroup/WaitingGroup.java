@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.multigroup;
 
-import io.quorate.message.ServerMessage.GroupDataResponse.State;
+import io.quorate.message.types.ServerMessage.GroupDataResponse.State;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterView;
 import io.quorate.model.NodeId;

@@ -2,9 +2,9 @@
 package io.quorate.runtime.multigroup;
 
 import io.quorate.core.api.CoreStatus;
-import io.quorate.message.SeedReport;
-import io.quorate.message.ServerMessage.GroupDataResponse;
-import io.quorate.message.ServerMessage.GroupDataResponse.State;
+import io.quorate.message.types.SeedReport;
+import io.quorate.message.types.ServerMessage.GroupDataResponse;
+import io.quorate.message.types.ServerMessage.GroupDataResponse.State;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterView;
 import io.quorate.model.GroupId;

@@ -2,7 +2,7 @@
 package io.quorate.runtime.network;
 
 import io.quorate.message.Message;
-import io.quorate.message.Preview10;
+import io.quorate.message.types.Preview10;
 import io.quorate.model.ClusterView;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;

@@ -7,7 +7,7 @@ import io.quorate.core.RaftCore;
 import io.quorate.core.api.Backlog;
 import io.quorate.core.api.Proposal;
 import io.quorate.core.api.Refusal;
-import io.quorate.message.Propose;
+import io.quorate.message.types.Propose;
 import io.quorate.model.EntryKind;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.request.CallbackExecutor;

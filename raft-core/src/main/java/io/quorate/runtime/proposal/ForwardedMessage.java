@@ -2,7 +2,7 @@
 package io.quorate.runtime.proposal;
 
 import io.quorate.core.api.Proposal;
-import io.quorate.message.Propose;
+import io.quorate.message.types.Propose;
 import java.util.List;
 import java.util.stream.IntStream;
 

@@ -7,7 +7,7 @@ import io.quorate.Indexed;
 import io.quorate.concurrent.Waits;
 import io.quorate.core.RaftCore;
 import io.quorate.core.api.DigestVerdicts;
-import io.quorate.message.Ruling.Blame;
+import io.quorate.message.types.Ruling.Blame;
 import io.quorate.model.Bytes;
 import io.quorate.runtime.apply.ApplyParts;
 import io.quorate.text.Failures;

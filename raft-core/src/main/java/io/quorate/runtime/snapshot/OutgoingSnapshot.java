@@ -2,8 +2,8 @@
 package io.quorate.runtime.snapshot;
 
 import io.quorate.SnapshotPolicy;
-import io.quorate.message.InstallSnapshot;
-import io.quorate.message.SnapshotChunkResponse;
+import io.quorate.message.types.InstallSnapshot;
+import io.quorate.message.types.SnapshotChunkResponse;
 import io.quorate.runtime.backpressure.ByteBudget;
 import io.quorate.runtime.backpressure.ChunkWindow;
 import io.quorate.runtime.backpressure.SnapshotTraffic;

@@ -5,9 +5,9 @@ import static java.util.Objects.requireNonNull;
 
 import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.Input;
-import io.quorate.message.InstallSnapshot;
-import io.quorate.message.SnapshotChunk;
-import io.quorate.message.SnapshotChunkResponse;
+import io.quorate.message.types.InstallSnapshot;
+import io.quorate.message.types.SnapshotChunk;
+import io.quorate.message.types.SnapshotChunkResponse;
 import io.quorate.model.EntryId;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.backpressure.ChunkWindow;

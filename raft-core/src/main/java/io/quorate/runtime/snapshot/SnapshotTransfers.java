@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.snapshot;
 
-import io.quorate.message.InstallSnapshot;
-import io.quorate.message.SnapshotChunk;
-import io.quorate.message.SnapshotChunkResponse;
+import io.quorate.message.types.InstallSnapshot;
+import io.quorate.message.types.SnapshotChunk;
+import io.quorate.message.types.SnapshotChunkResponse;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.backpressure.ByteBudget;
 import io.quorate.runtime.worker.Workers;

@@ -2,7 +2,7 @@
 package io.quorate.runtime.storage;
 
 import io.quorate.core.api.CoreStatus;
-import io.quorate.message.SnapshotChunk;
+import io.quorate.message.types.SnapshotChunk;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.worker.Workers;

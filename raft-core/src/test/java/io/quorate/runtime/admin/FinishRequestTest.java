@@ -8,9 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientResponse;
-import io.quorate.message.AdminRequest;
-import io.quorate.message.AdminRequest.FinishUpgrade;
-import io.quorate.message.AdminResponse;
+import io.quorate.message.types.AdminRequest;
+import io.quorate.message.types.AdminRequest.FinishUpgrade;
+import io.quorate.message.types.AdminResponse;
 import io.quorate.model.GroupId;
 import io.quorate.model.LogId;
 import io.quorate.runtime.SteppedNode;

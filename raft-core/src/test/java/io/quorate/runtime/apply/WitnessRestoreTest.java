@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.memory.MemorySnapshotDisk;
 import io.quorate.memory.MemorySnapshotStore;
-import io.quorate.message.InstallSnapshot;
-import io.quorate.message.SnapshotChunk;
+import io.quorate.message.types.InstallSnapshot;
+import io.quorate.message.types.SnapshotChunk;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;

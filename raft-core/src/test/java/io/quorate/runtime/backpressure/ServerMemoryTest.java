@@ -13,7 +13,7 @@ import io.quorate.OverloadedException;
 import io.quorate.RaftNode;
 import io.quorate.RaftServer;
 import io.quorate.core.api.Effect;
-import io.quorate.message.AppendEntries;
+import io.quorate.message.types.AppendEntries;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;

@@ -9,8 +9,8 @@ import static io.quorate.runtime.feature.PingedMember.VALID_NANOS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.message.Message;
-import io.quorate.message.ServerMessage.Ping;
-import io.quorate.message.ServerMessage.PingResponse;
+import io.quorate.message.types.ServerMessage.Ping;
+import io.quorate.message.types.ServerMessage.PingResponse;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.FakeTransport;

@@ -3,10 +3,10 @@ package io.quorate.runtime.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.message.CheckMessage.Wait;
-import io.quorate.message.CheckMessage.Wait.Signal;
-import io.quorate.message.CoreMessage.Replaced;
 import io.quorate.message.Message;
+import io.quorate.message.types.CheckMessage.Wait;
+import io.quorate.message.types.CheckMessage.Wait.Signal;
+import io.quorate.message.types.CoreMessage.Replaced;
 import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
 import java.util.stream.Stream;

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.RaftConfig;
 import io.quorate.core.api.Input;
-import io.quorate.message.ServerHeartbeat;
-import io.quorate.message.ServerHeartbeat.Change;
+import io.quorate.message.types.ServerHeartbeat;
+import io.quorate.message.types.ServerHeartbeat.Change;
 import io.quorate.model.GroupId;
 import io.quorate.runtime.FakeTransport;
 import io.quorate.runtime.SteppedWorkers;

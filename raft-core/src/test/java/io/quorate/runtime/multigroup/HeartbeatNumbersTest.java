@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.RaftConfig;
 import io.quorate.core.api.Input;
-import io.quorate.message.ServerHeartbeat;
+import io.quorate.message.types.ServerHeartbeat;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.FakeTransport;

@@ -7,8 +7,8 @@ import static io.quorate.runtime.SteppedNode.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Entry;
-import io.quorate.message.PreVote;
-import io.quorate.message.ServerHeartbeat;
+import io.quorate.message.types.PreVote;
+import io.quorate.message.types.ServerHeartbeat;
 import io.quorate.model.GroupId;
 import io.quorate.runtime.SteppedServer;
 import java.io.IOException;

@@ -4,8 +4,8 @@ package io.quorate.runtime.proposal;
 import static io.quorate.runtime.SteppedNode.A;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.message.Propose;
-import io.quorate.message.ProposeResponse;
+import io.quorate.message.types.Propose;
+import io.quorate.message.types.ProposeResponse;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryKind;
 import io.quorate.model.LogId;

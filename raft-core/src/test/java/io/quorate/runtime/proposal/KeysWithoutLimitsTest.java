@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Applied;
 import io.quorate.UnavailableException;
-import io.quorate.message.Propose;
-import io.quorate.message.ProposeResponse.Result;
+import io.quorate.message.types.Propose;
+import io.quorate.message.types.ProposeResponse.Result;
 import io.quorate.model.Bytes;
 import io.quorate.runtime.SteppedNode;
 import io.quorate.runtime.SteppedNode.TrackedRequest;

@@ -8,9 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Applied;
 import io.quorate.message.Message;
-import io.quorate.message.Propose;
-import io.quorate.message.ProposeResponse;
-import io.quorate.message.ProposeResponse.Result;
+import io.quorate.message.types.Propose;
+import io.quorate.message.types.ProposeResponse;
+import io.quorate.message.types.ProposeResponse.Result;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;

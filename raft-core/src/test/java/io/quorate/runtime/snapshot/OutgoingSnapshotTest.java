@@ -6,7 +6,7 @@ import static io.quorate.runtime.SteppedNode.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.SnapshotPolicy;
-import io.quorate.message.InstallSnapshot;
+import io.quorate.message.types.InstallSnapshot;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;
 import io.quorate.model.LogId;

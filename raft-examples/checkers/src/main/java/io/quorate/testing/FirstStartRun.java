@@ -7,7 +7,7 @@ import io.quorate.RaftConfig;
 import io.quorate.RaftStatus;
 import io.quorate.StateMachine;
 import io.quorate.message.Message;
-import io.quorate.message.SeedReport;
+import io.quorate.message.types.SeedReport;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.CoreObserver;

@@ -3,8 +3,8 @@ package io.quorate.transport.netty;
 
 import static java.util.Objects.requireNonNull;
 
-import io.quorate.message.InstallSnapshot;
 import io.quorate.message.Message;
+import io.quorate.message.types.InstallSnapshot;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterView;
 import io.quorate.model.Finding;

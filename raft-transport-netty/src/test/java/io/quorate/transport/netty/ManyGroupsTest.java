@@ -4,8 +4,8 @@ package io.quorate.transport.netty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.message.Message;
-import io.quorate.message.ServerHeartbeat;
-import io.quorate.message.TimeoutNow;
+import io.quorate.message.types.ServerHeartbeat;
+import io.quorate.message.types.TimeoutNow;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;
 import io.quorate.model.ClusterView;

@@ -8,11 +8,11 @@ import static io.quorate.testing.contract.TransportRig.B;
 import static io.quorate.testing.contract.TransportRig.C;
 
 import io.quorate.RaftConfig;
-import io.quorate.message.InstallSnapshot;
 import io.quorate.message.Message;
 import io.quorate.message.MessageCodec;
-import io.quorate.message.SeedReport;
-import io.quorate.message.SnapshotChunk;
+import io.quorate.message.types.InstallSnapshot;
+import io.quorate.message.types.SeedReport;
+import io.quorate.message.types.SnapshotChunk;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.model.LogId;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.invariant;
 
-import io.quorate.message.RequestVoteResponse;
+import io.quorate.message.types.RequestVoteResponse;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.invariant;
 
-import io.quorate.message.AppendEntries;
+import io.quorate.message.types.AppendEntries;
 import io.quorate.model.LogEntry;
 import io.quorate.model.NodeId;
 import java.util.HashMap;

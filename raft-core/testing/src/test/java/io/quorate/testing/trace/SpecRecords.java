@@ -2,13 +2,13 @@
 package io.quorate.testing.trace;
 
 import io.quorate.core.api.CoreStatus;
-import io.quorate.message.AppendEntries;
-import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.Message;
-import io.quorate.message.PreVote;
-import io.quorate.message.PreVoteResponse;
-import io.quorate.message.RequestVote;
-import io.quorate.message.RequestVoteResponse;
+import io.quorate.message.types.AppendEntries;
+import io.quorate.message.types.AppendEntriesResponse;
+import io.quorate.message.types.PreVote;
+import io.quorate.message.types.PreVoteResponse;
+import io.quorate.message.types.RequestVote;
+import io.quorate.message.types.RequestVoteResponse;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;

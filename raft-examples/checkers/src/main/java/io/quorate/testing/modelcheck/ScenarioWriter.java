@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.modelcheck;
 
-import io.quorate.message.AppendEntries;
-import io.quorate.message.AppendEntriesResponse;
-import io.quorate.message.AppendEntriesResponse.Accepted;
 import io.quorate.message.Message;
-import io.quorate.message.PreVoteResponse;
-import io.quorate.message.RequestVoteResponse;
+import io.quorate.message.types.AppendEntries;
+import io.quorate.message.types.AppendEntriesResponse;
+import io.quorate.message.types.AppendEntriesResponse.Accepted;
+import io.quorate.message.types.PreVoteResponse;
+import io.quorate.message.types.RequestVoteResponse;
 import io.quorate.model.MembershipChange;
 import io.quorate.model.MembershipChange.Form;
 import io.quorate.model.MembershipChange.Kind;

@@ -3,9 +3,9 @@ package io.quorate.testing.liveness;
 
 import static java.util.stream.Collectors.joining;
 
-import io.quorate.message.CheckMessage;
-import io.quorate.message.InstallSnapshot;
 import io.quorate.message.Message;
+import io.quorate.message.types.CheckMessage;
+import io.quorate.message.types.InstallSnapshot;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.testing.scenario.cluster.MessageInFlight;
 import io.quorate.testing.scenario.cluster.Node;

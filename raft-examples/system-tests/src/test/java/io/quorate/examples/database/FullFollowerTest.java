@@ -10,7 +10,7 @@ import io.quorate.examples.torture.SmallDisk;
 import io.quorate.fixtures.Await;
 import io.quorate.memory.MemoryNetwork;
 import io.quorate.message.Message;
-import io.quorate.message.SnapshotChunkResponse;
+import io.quorate.message.types.SnapshotChunkResponse;
 import io.quorate.model.ClusterView;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;

@@ -3,7 +3,7 @@ package io.quorate.examples.memory;
 
 import io.quorate.fixtures.Await;
 import io.quorate.message.Message;
-import io.quorate.message.TimeoutNow;
+import io.quorate.message.types.TimeoutNow;
 import io.quorate.model.Fork;
 import io.quorate.model.GroupId;
 import io.quorate.model.LogId;

@@ -2,8 +2,8 @@
 package io.quorate.transport.netty.codec;
 
 import io.quorate.message.Message;
-import io.quorate.message.MessageDecoder;
-import io.quorate.message.MessageEncoder;
+import io.quorate.message.types.MessageDecoder;
+import io.quorate.message.types.MessageEncoder;
 import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
 import io.quorate.wire.WireWriter;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.codec;
 
-import io.quorate.message.ServerMessage.Ping;
+import io.quorate.message.types.ServerMessage.Ping;
 
 /** The versions of the protocol that one end of a connection supports. */
 public record Versions(int min, int max) {

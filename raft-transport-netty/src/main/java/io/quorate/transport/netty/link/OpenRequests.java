@@ -4,7 +4,7 @@ package io.quorate.transport.netty.link;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import io.quorate.client.Preview10Texts;
-import io.quorate.message.ServerMessage.Ping;
+import io.quorate.message.types.ServerMessage.Ping;
 import io.quorate.model.Bytes;
 import io.quorate.spi.Unreachable;
 import io.quorate.transport.netty.NodeAddress;

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.peer;
 
-import io.quorate.message.AppendEntries;
-import io.quorate.message.ForwardingMessage;
 import io.quorate.message.Message;
-import io.quorate.message.ProposeResponse;
-import io.quorate.message.ServerMessage;
-import io.quorate.message.SnapshotChunk;
+import io.quorate.message.types.AppendEntries;
+import io.quorate.message.types.ForwardingMessage;
+import io.quorate.message.types.ProposeResponse;
+import io.quorate.message.types.ServerMessage;
+import io.quorate.message.types.SnapshotChunk;
 
 /** How a message counts in the limits of a link. Any thread may ask. */
 final class MessageSizes {

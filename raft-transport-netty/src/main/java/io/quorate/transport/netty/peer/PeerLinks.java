@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.peer;
 
-import io.quorate.message.CoreMessage.Replaced;
 import io.quorate.message.Message;
-import io.quorate.message.SnapshotChunk;
 import io.quorate.model.GroupId;
 import io.quorate.transport.netty.NodeAddress;
 import java.util.List;
@@ -17,7 +15,7 @@ import java.util.List;
  */
 public record PeerLinks(OutgoingLink consensus, OutgoingLink bulk) {
   OutgoingLink linkFor(Message message) {
-    return message instanceof SnapshotChunk || message instanceof Replaced ? bulk : consensus;
+    return message.isOutOfBand() ? bulk : consensus;
   }
 
   /** Changes the addresses of the server; see {@link OutgoingLink#moveTo}. */

@@ -3,11 +3,11 @@ package io.quorate.transport.netty.preview10;
 
 import static io.quorate.transport.netty.preview10.HeaderReader.count;
 
-import io.quorate.message.AppendEntries;
-import io.quorate.message.AppendEntriesResponse;
-import io.quorate.message.AppendEntriesResponse.Accepted;
-import io.quorate.message.FollowerReport;
 import io.quorate.message.Message;
+import io.quorate.message.types.AppendEntries;
+import io.quorate.message.types.AppendEntriesResponse;
+import io.quorate.message.types.AppendEntriesResponse.Accepted;
+import io.quorate.message.types.FollowerReport;
 import io.quorate.model.EntryId;
 import io.quorate.model.Fork;
 import io.quorate.model.GroupId;

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.preview10;
 
-import io.quorate.message.AdminRequest;
-import io.quorate.message.AdminResponse;
-import io.quorate.message.AppendEntries;
-import io.quorate.message.CopiedEntries;
 import io.quorate.message.Message;
-import io.quorate.message.Preview10;
-import io.quorate.message.Propose;
-import io.quorate.message.SnapshotChunk;
+import io.quorate.message.types.AdminRequest;
+import io.quorate.message.types.AdminResponse;
+import io.quorate.message.types.AppendEntries;
+import io.quorate.message.types.CopiedEntries;
+import io.quorate.message.types.Preview10;
+import io.quorate.message.types.Propose;
+import io.quorate.message.types.SnapshotChunk;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.codec.BytesPayload;
 import io.quorate.transport.netty.codec.Frame;

@@ -9,7 +9,7 @@ import io.quorate.RaftNode;
 import io.quorate.RaftServer;
 import io.quorate.fixtures.Await;
 import io.quorate.fixtures.Steady;
-import io.quorate.message.AppendEntries;
+import io.quorate.message.types.AppendEntries;
 import io.quorate.model.NodeId;
 import io.quorate.spi.Transport;
 import io.quorate.transport.netty.NodeAddress;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.client.ClientRequest;
-import io.quorate.message.AppendEntries;
-import io.quorate.message.CoreMessage.Call;
 import io.quorate.message.Message;
+import io.quorate.message.types.AppendEntries;
+import io.quorate.message.types.CoreMessage.Call;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;

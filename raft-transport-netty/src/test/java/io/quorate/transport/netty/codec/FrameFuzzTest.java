@@ -3,9 +3,9 @@ package io.quorate.transport.netty.codec;
 
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
-import io.quorate.message.InstallSnapshot;
 import io.quorate.message.Message;
-import io.quorate.message.SnapshotChunk;
+import io.quorate.message.types.InstallSnapshot;
+import io.quorate.message.types.SnapshotChunk;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;

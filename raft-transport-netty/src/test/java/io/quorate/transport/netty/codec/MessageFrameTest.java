@@ -3,10 +3,10 @@ package io.quorate.transport.netty.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.message.AppendEntries;
-import io.quorate.message.AppendEntriesResponse;
-import io.quorate.message.FollowerReport;
 import io.quorate.message.Message;
+import io.quorate.message.types.AppendEntries;
+import io.quorate.message.types.AppendEntriesResponse;
+import io.quorate.message.types.FollowerReport;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
-import io.quorate.message.InstallSnapshot;
 import io.quorate.message.Message;
 import io.quorate.message.MessageCodec;
-import io.quorate.message.Preview10;
-import io.quorate.message.Propose;
-import io.quorate.message.ProposeResponse;
+import io.quorate.message.types.InstallSnapshot;
+import io.quorate.message.types.Preview10;
+import io.quorate.message.types.Propose;
+import io.quorate.message.types.ProposeResponse;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryId;
 import io.quorate.model.Fork;

@@ -5,9 +5,9 @@ import static io.quorate.transport.netty.fixtures.Messages.vote;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.message.InstallSnapshot;
 import io.quorate.message.Message;
-import io.quorate.message.SnapshotChunk;
+import io.quorate.message.types.InstallSnapshot;
+import io.quorate.message.types.SnapshotChunk;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;

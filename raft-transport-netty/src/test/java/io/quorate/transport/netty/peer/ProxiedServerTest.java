@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.fixtures.Await;
 import io.quorate.fixtures.proxy.TcpProxy;
 import io.quorate.message.Message;
-import io.quorate.message.ServerMessage.StatusResponse;
+import io.quorate.message.types.ServerMessage.StatusResponse;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.simulation.network;
 
-import io.quorate.message.AppendEntriesResponse;
-import io.quorate.message.CheckMessage.CommitDelay;
-import io.quorate.message.CheckMessage.DigestReport;
-import io.quorate.message.CheckMessage.DigestVerdict;
 import io.quorate.message.Message;
-import io.quorate.message.Preview10;
-import io.quorate.message.SnapshotChunk;
-import io.quorate.message.SnapshotChunkResponse;
+import io.quorate.message.types.AppendEntriesResponse;
+import io.quorate.message.types.CheckMessage.CommitDelay;
+import io.quorate.message.types.CheckMessage.DigestReport;
+import io.quorate.message.types.CheckMessage.DigestVerdict;
+import io.quorate.message.types.Preview10;
+import io.quorate.message.types.SnapshotChunk;
+import io.quorate.message.types.SnapshotChunkResponse;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterView;
 import io.quorate.model.GroupId;

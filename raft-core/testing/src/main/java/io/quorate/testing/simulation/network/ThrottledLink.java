@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.simulation.network;
 
-import io.quorate.message.CoreMessage.Replaced;
 import io.quorate.message.Message;
-import io.quorate.message.SnapshotChunk;
+import io.quorate.message.types.SnapshotChunk;
 import io.quorate.testing.simulation.time.VirtualTime;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -85,8 +84,7 @@ public final class ThrottledLink {
 
   /** Queues a message. Returns false if there is no room for it. */
   boolean add(Message message) {
-    Connection connection =
-        message instanceof SnapshotChunk || message instanceof Replaced ? chunks : consensus;
+    Connection connection = message.isOutOfBand() ? chunks : consensus;
     if (connection.waitingBytes >= MAX_WAITING_BYTES && size(message) > HEADER_BYTES) {
       return false;
     }

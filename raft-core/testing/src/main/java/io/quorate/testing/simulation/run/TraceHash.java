@@ -2,11 +2,11 @@
 package io.quorate.testing.simulation.run;
 
 import io.quorate.client.ClientResponse;
-import io.quorate.message.AdminResponse;
-import io.quorate.message.ForwardingMessage.Overloaded;
-import io.quorate.message.InstallSnapshot;
 import io.quorate.message.Message;
-import io.quorate.message.MessageEncoder;
+import io.quorate.message.types.AdminResponse;
+import io.quorate.message.types.ForwardingMessage.Overloaded;
+import io.quorate.message.types.InstallSnapshot;
+import io.quorate.message.types.MessageEncoder;
 import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
 import java.lang.reflect.Method;

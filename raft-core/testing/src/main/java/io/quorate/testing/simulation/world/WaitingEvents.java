@@ -3,8 +3,8 @@ package io.quorate.testing.simulation.world;
 
 import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.Effect;
-import io.quorate.message.CheckMessage.Wait;
-import io.quorate.message.TimeoutNow;
+import io.quorate.message.types.CheckMessage.Wait;
+import io.quorate.message.types.TimeoutNow;
 import io.quorate.model.EntryKind;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;

@@ -3,8 +3,8 @@ package io.quorate.testing.simulation.world;
 
 import io.quorate.StateMachine;
 import io.quorate.message.Message;
-import io.quorate.message.SnapshotChunk;
-import io.quorate.message.SnapshotChunkResponse;
+import io.quorate.message.types.SnapshotChunk;
+import io.quorate.message.types.SnapshotChunkResponse;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;

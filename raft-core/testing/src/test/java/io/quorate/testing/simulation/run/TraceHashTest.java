@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Applied;
 import io.quorate.core.api.Effect;
-import io.quorate.message.AdminResponse;
-import io.quorate.message.ReadIndex;
-import io.quorate.message.TimeoutNow;
+import io.quorate.message.types.AdminResponse;
+import io.quorate.message.types.ReadIndex;
+import io.quorate.message.types.TimeoutNow;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryKind;
 import io.quorate.model.Fork;

@@ -1,35 +1,35 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.scenario.cluster;
 
-import io.quorate.message.AdminRequest;
-import io.quorate.message.AdminResponse;
-import io.quorate.message.AppendEntries;
-import io.quorate.message.AppendEntriesResponse;
-import io.quorate.message.CheckMessage;
-import io.quorate.message.CopiedEntries;
-import io.quorate.message.CopyEntries;
-import io.quorate.message.CoreMessage.Call;
-import io.quorate.message.CoreMessage.Removed;
-import io.quorate.message.CoreMessage.Replaced;
-import io.quorate.message.CoreMessage.WakeUp;
-import io.quorate.message.ForwardingMessage.Overloaded;
-import io.quorate.message.InstallSnapshot;
-import io.quorate.message.InstallSnapshotResponse;
 import io.quorate.message.Message;
-import io.quorate.message.PreVote;
-import io.quorate.message.PreVoteResponse;
-import io.quorate.message.Preview10;
-import io.quorate.message.Propose;
-import io.quorate.message.ProposeResponse;
-import io.quorate.message.ReadIndex;
-import io.quorate.message.ReadIndexResponse;
-import io.quorate.message.RequestVote;
-import io.quorate.message.RequestVoteResponse;
-import io.quorate.message.SeedReport;
-import io.quorate.message.ServerMessage;
-import io.quorate.message.SnapshotChunk;
-import io.quorate.message.SnapshotChunkResponse;
-import io.quorate.message.TimeoutNow;
+import io.quorate.message.types.AdminRequest;
+import io.quorate.message.types.AdminResponse;
+import io.quorate.message.types.AppendEntries;
+import io.quorate.message.types.AppendEntriesResponse;
+import io.quorate.message.types.CheckMessage;
+import io.quorate.message.types.CopiedEntries;
+import io.quorate.message.types.CopyEntries;
+import io.quorate.message.types.CoreMessage.Call;
+import io.quorate.message.types.CoreMessage.Removed;
+import io.quorate.message.types.CoreMessage.Replaced;
+import io.quorate.message.types.CoreMessage.WakeUp;
+import io.quorate.message.types.ForwardingMessage.Overloaded;
+import io.quorate.message.types.InstallSnapshot;
+import io.quorate.message.types.InstallSnapshotResponse;
+import io.quorate.message.types.PreVote;
+import io.quorate.message.types.PreVoteResponse;
+import io.quorate.message.types.Preview10;
+import io.quorate.message.types.Propose;
+import io.quorate.message.types.ProposeResponse;
+import io.quorate.message.types.ReadIndex;
+import io.quorate.message.types.ReadIndexResponse;
+import io.quorate.message.types.RequestVote;
+import io.quorate.message.types.RequestVoteResponse;
+import io.quorate.message.types.SeedReport;
+import io.quorate.message.types.ServerMessage;
+import io.quorate.message.types.SnapshotChunk;
+import io.quorate.message.types.SnapshotChunkResponse;
+import io.quorate.message.types.TimeoutNow;
 
 /** The meaning of a message as an answer to a request. */
 enum Answer {

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.scenario.cluster;
 
-import io.quorate.message.AppendEntries;
-import io.quorate.message.AppendEntriesResponse;
-import io.quorate.message.InstallSnapshot;
-import io.quorate.message.InstallSnapshotResponse;
 import io.quorate.message.Message;
-import io.quorate.message.ReadIndexResponse;
+import io.quorate.message.types.AppendEntries;
+import io.quorate.message.types.AppendEntriesResponse;
+import io.quorate.message.types.InstallSnapshot;
+import io.quorate.message.types.InstallSnapshotResponse;
+import io.quorate.message.types.ReadIndexResponse;
 import io.quorate.testing.scenario.syntax.Range;
 import java.util.Objects;
 import java.util.Set;

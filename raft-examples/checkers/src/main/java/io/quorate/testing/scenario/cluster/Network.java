@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.scenario.cluster;
 
-import io.quorate.message.AppendEntries;
-import io.quorate.message.InstallSnapshotResponse;
 import io.quorate.message.Message;
+import io.quorate.message.types.AppendEntries;
+import io.quorate.message.types.InstallSnapshotResponse;
 import io.quorate.model.NodeId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -3,8 +3,8 @@ package io.quorate.testing.scenario.cluster;
 
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
-import io.quorate.message.InstallSnapshot;
 import io.quorate.message.Message;
+import io.quorate.message.types.InstallSnapshot;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;

@@ -2,8 +2,8 @@
 package io.quorate.testing.scenario.cluster;
 
 import io.quorate.core.api.Input;
-import io.quorate.message.InstallSnapshot;
-import io.quorate.message.InstallSnapshotResponse;
+import io.quorate.message.types.InstallSnapshot;
+import io.quorate.message.types.InstallSnapshotResponse;
 import io.quorate.model.NodeId;
 import org.jspecify.annotations.Nullable;
 

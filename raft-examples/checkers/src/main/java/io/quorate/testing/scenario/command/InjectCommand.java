@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.scenario.command;
 
-import io.quorate.message.AppendEntries;
-import io.quorate.message.AppendEntriesResponse;
-import io.quorate.message.FollowerReport;
-import io.quorate.message.InstallSnapshot;
 import io.quorate.message.Message;
-import io.quorate.message.PreVote;
-import io.quorate.message.PreVoteResponse;
-import io.quorate.message.RequestVote;
-import io.quorate.message.RequestVoteResponse;
-import io.quorate.message.TimeoutNow;
+import io.quorate.message.types.AppendEntries;
+import io.quorate.message.types.AppendEntriesResponse;
+import io.quorate.message.types.FollowerReport;
+import io.quorate.message.types.InstallSnapshot;
+import io.quorate.message.types.PreVote;
+import io.quorate.message.types.PreVoteResponse;
+import io.quorate.message.types.RequestVote;
+import io.quorate.message.types.RequestVoteResponse;
+import io.quorate.message.types.TimeoutNow;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;
 import io.quorate.model.LogId;

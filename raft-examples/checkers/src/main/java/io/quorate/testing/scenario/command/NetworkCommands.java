@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.scenario.command;
 
-import io.quorate.message.InstallSnapshot;
+import io.quorate.message.types.InstallSnapshot;
 import io.quorate.model.NodeId;
 import io.quorate.testing.scenario.cluster.Link;
 import io.quorate.testing.scenario.cluster.MessageFilter;

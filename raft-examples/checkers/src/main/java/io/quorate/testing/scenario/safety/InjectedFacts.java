@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.scenario.safety;
 
-import io.quorate.message.AppendEntries;
-import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.Message;
-import io.quorate.message.RequestVoteResponse;
+import io.quorate.message.types.AppendEntries;
+import io.quorate.message.types.AppendEntriesResponse;
+import io.quorate.message.types.RequestVoteResponse;
 import io.quorate.model.EntryId;
 import io.quorate.model.LogEntry;
 import io.quorate.model.NodeId;

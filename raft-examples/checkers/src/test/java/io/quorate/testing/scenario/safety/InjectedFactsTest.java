@@ -3,9 +3,9 @@ package io.quorate.testing.scenario.safety;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.message.AppendEntries;
-import io.quorate.message.InstallSnapshot;
-import io.quorate.message.RequestVoteResponse;
+import io.quorate.message.types.AppendEntries;
+import io.quorate.message.types.InstallSnapshot;
+import io.quorate.message.types.RequestVoteResponse;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;
