@@ -248,8 +248,7 @@ final class LocalFindings {
     return finding(
         FindingKind.SNAPSHOT_FAILED,
         status,
-        nameOf(status.self()) + " cannot take snapshots, so its log grows: " + reason
-            + (reason.endsWith(".") ? "" : "."),
+        nameOf(status.self()) + " cannot take snapshots, so its log grows: " + withPeriod(reason),
         "Free space if the disk is full, or repair the state machine or the snapshot store. The"
             + " server tries again every 10 s if it has a store and a snapshot().");
   }
@@ -327,7 +326,7 @@ final class LocalFindings {
     return finding(
         FindingKind.TIMER_FAILING,
         status,
-        nameOf(status.self()) + " runs no timers, because one has failed: " + reason + ".",
+        nameOf(status.self()) + " runs no timers, because one has failed: " + withPeriod(reason),
         "Correct the record with a command, or install a corrected release. The timer is tried"
             + " again at least once a minute.");
   }
@@ -347,9 +346,14 @@ final class LocalFindings {
     return finding(
         FindingKind.LEADER_SERVICE,
         status,
-        nameOf(status.self()) + " leads, but a leader service does not start: " + reason + ".",
+        nameOf(status.self()) + " leads, but a leader service does not start: "
+            + withPeriod(reason),
         "Repair the cause. The server tries again every few seconds. If only " + status.self()
             + " has the problem, transfer the leadership.");
+  }
+
+  private static String withPeriod(String reason) {
+    return reason.endsWith(".") ? reason : reason + ".";
   }
 
   private static Finding finding(

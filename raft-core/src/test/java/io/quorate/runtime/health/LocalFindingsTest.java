@@ -65,6 +65,20 @@ class LocalFindingsTest {
   }
 
   @Test
+  @DisplayName("a finding that quotes an exception ends with one period")
+  void quotedException() {
+    var findings = new LocalFindings(GroupId.FIRST, 1, 1, _ -> Unreachable.of("not connected"));
+    var status = MemberFindingsTest.leader(1);
+    for (String reason : List.of("Add it again", "Add it again.")) {
+      assertThat(List.of(
+              findings.timerFailing(status, reason),
+              findings.serviceFailed(status, reason),
+              findings.snapshotFailed(status, reason)))
+          .allSatisfy(each -> assertThat(each.problem()).endsWith(": Add it again."));
+    }
+  }
+
+  @Test
   @DisplayName("a server whose disk has failed is not live, and says why")
   void failedDisk() {
     SteppedNode node = new SteppedNode(SteppedNode.A).leading();

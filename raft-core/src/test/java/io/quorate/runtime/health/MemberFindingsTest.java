@@ -34,7 +34,7 @@ class MemberFindingsTest {
   private final ServerContacts contacts = new ServerContacts(server -> isCongested);
   private final MemberFindings members = new MemberFindings(3 * SECOND, contacts, server -> null);
 
-  private static CoreStatus leader(long lastIndex, FollowerStatus... followers) {
+  static CoreStatus leader(long lastIndex, FollowerStatus... followers) {
     return leader(
         ClusterConfiguration.ofVoters(List.of(A, B, C).subList(0, followers.length + 1)),
         lastIndex,
