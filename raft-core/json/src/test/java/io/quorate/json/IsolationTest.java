@@ -183,6 +183,14 @@ class IsolationTest {
   }
 
   @Test
+  void noBulkMethodOfAConcurrentMapSplits() {
+    change(lab -> IntStream.range(0, 100).forEach(lab::add));
+    // Only from the left do these subtractions give the negative sum.
+    assertThat(ask(lab -> lab.concurrent.reduceValuesToInt(1, each -> each, 0, (a, b) -> a - b)))
+        .isEqualTo("\"-4950\"");
+  }
+
+  @Test
   void theEventsOfSeveralThreadsAllArrive() {
     call((_, context) -> {
       Stream.of(0, 1)
