@@ -146,7 +146,6 @@ final class Depot {
     public String apply(Depot depot, CommandContext context) {
       Random random = new Random(seed);
       StringBuilder seen = new StringBuilder();
-      depot.yard.newIds.clear();
       for (int left = 1 + random.nextInt(6); left > 0; left--) {
         seen.append(depot.step(random, context.time())).append(';');
       }

@@ -26,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,7 +71,8 @@ class StrictCheckTest {
 
     @Override
     public int compareTo(Job other) {
-      return Integer.compare(priority, other.priority);
+      comparisons++;
+      return Math.subtractExact(priority, other.priority);
     }
 
     @Override
@@ -199,6 +201,21 @@ class StrictCheckTest {
     }),
     KEY_THAT_ONLY_AN_INDEX_HAS(
         null, office -> office.sorted.pollFirst(), office -> office.jobs.get(1).priority = 2),
+    KEY_THAT_LEAVES_AFTER_ITS_CHANGE(null, office -> {
+      var all = office.hashed.iterator();
+      all.next().priority = 0;
+      all.remove();
+    }),
+    KEYS_THAT_GET_A_NEW_SET(null, office -> {
+      office.hashed.forEach(job -> job.priority = 0);
+      office.hashed = new LinkedHashSet<>(office.hashed);
+    }),
+    KEY_FOR_A_MOMENT(null, office -> {
+      Job job = Job.of(8);
+      office.hashed.add(job);
+      office.hashed.remove(job);
+      job.priority = 9;
+    }),
     MEMBER_THAT_FITS(null, office -> office.members.get("red").add("ann")),
 
     CHANGE_IN_ONE_OF_TWO_PLACES("Document.comments", SUBMIT, COMMENT),
@@ -260,6 +277,28 @@ class StrictCheckTest {
       first.priority = 1;
     }),
     HASHED_KEY_THROUGH_AN_INDEX("Office.hashed", office -> office.jobs.get(5).priority = 9),
+    HASHED_KEY("Office.hashed", office -> office.hashed.getFirst().priority = 9),
+    NEW_HASHED_KEY("Office.hashed", office -> {
+      Job job = Job.of(8);
+      office.hashed.add(job);
+      job.priority = 9;
+    }),
+    HASHED_KEY_THAT_IS_REMOVED_TOO_LATE("Office.hashed", office -> {
+      office.jobs.get(5).priority = 9;
+      office.hashed.remove(office.jobs.get(5));
+    }),
+    // Only the live server has built its hash index before the change.
+    REFUSAL_BY_A_CHANGED_KEY(
+        "Office.hashed",
+        office -> IntStream.range(10, 30).forEach(i -> office.hashed.add(Job.of(i))),
+        office -> {
+          Job job = office.hashed.getLast();
+          job.priority = 9;
+          if (!office.hashed.contains(job)) {
+            office.names.add("lost");
+          }
+          throw new RefusedException(office.names.toString());
+        }),
     UNTRACKED_KEY("Office.untracked", office -> office.untracked.first().priority = 7),
     MEMBER_THAT_THE_RECORD_REJECTS(
         "Office.teams[*]", office -> office.members.get("red").addAll(List.of("ann", "bob")));
@@ -280,6 +319,8 @@ class StrictCheckTest {
 
   /** The code of the next command. */
   private static Consumer<Office> step;
+
+  private static int comparisons;
 
   sealed interface Command extends TypedCommand<Office, Void> {}
 
@@ -346,6 +387,28 @@ class StrictCheckTest {
 
     replica.strict.setOn(false);
     assertThatThrownBy(() -> run(replica, loop)).hasMessage(null);
+  }
+
+  @Test
+  void anExceptionThatOnlyACheckCausesIsOnlyAVote() {
+    Consumer<Office> overflow = office -> office.jobs.get(1).priority = Integer.MIN_VALUE;
+    assertThatThrownBy(() -> run(replica, overflow))
+        .isInstanceOf(ArithmeticException.class)
+        .isSameAs(replica.strict.failure());
+    run(replica.withoutStrictChecks(), overflow);
+  }
+
+  @Test
+  void theOrderOfAnUntrackedSetIsCheckedOnce() {
+    run(
+        replica,
+        office -> IntStream.range(10, 310).mapToObj(Job::of).forEach(job -> {
+          office.untracked.add(job);
+          office.jobs.put(job.priority, job);
+        }));
+    comparisons = 0;
+    run(replica, office -> office.untracked.forEach(job -> job.isDone = true));
+    assertThat(comparisons).isLessThan(10_000);
   }
 
   @Test

@@ -79,9 +79,6 @@ final class Yard {
   transient Map<Integer, Job> jobs;
   transient Map<Integer, List<Integer>> scores;
 
-  /** The jobs that the present command has created. */
-  transient List<Integer> newIds = new ArrayList<>();
-
   /** Whether a mistake has stored what stays connected to something else. */
   transient boolean hasLivePart;
 
@@ -137,7 +134,6 @@ final class Yard {
       job = new Job();
       job.id = id;
       jobs.put(id, job);
-      newIds.add(id);
     } else if (kind == 0 && job.notes.size() % 2 == 0) {
       return job.notes.add(priority); // Its key stays.
     } else if (!holderOf(id).remove(job) || (kind == 1 && priority < 3)) {
@@ -160,8 +156,7 @@ final class Yard {
   void risk(Random random) {
     int id = random.nextInt(IDS);
     int kind = random.nextInt(16);
-    // Unlike plain Java, a commit finds a new element of a hash table by its last hash code.
-    Job job = newIds.contains(id) ? null : jobs.get(id);
+    Job job = jobs.get(id);
     hasLivePart = kind >= 8;
     switch (kind) {
       case 0, 1, 2 -> {

@@ -237,7 +237,21 @@ final class Form implements Owner {
   @Override
   public void onStored(Object value) {
     if (!(keys.isImmutable && values.isImmutable) && !Shape.of(value).isValue) {
-      place.places.journal.onStored(place, value);
+      place.places.journal.onStored(value);
+    }
+  }
+
+  @Override
+  public void onKeyAdded(Store store, Object key) {
+    if (hasMutableKeys) {
+      place.places.journal.tellHashes(store, key, KeyHashes::onAdded);
+    }
+  }
+
+  @Override
+  public void onKeyFound(Store store, Object key) {
+    if (hasMutableKeys) {
+      place.places.journal.tellHashes(store, key, KeyHashes::onFound);
     }
   }
 

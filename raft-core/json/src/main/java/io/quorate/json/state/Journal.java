@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,6 +77,8 @@ final class Journal {
   /** Null until a strict check needs them. */
   @Nullable
   Parents parents;
+
+  final KeyHashes hashes = new KeyHashes();
 
   /** The stores with twins that the call has used. */
   Set<Store> usedTwins = Set.of();
@@ -143,29 +144,44 @@ final class Journal {
       frozen.forEach(each -> each.keep(store));
     }
     if (phase != Phase.IDLE) {
-      tellParents(store, Parents::onReached);
+      tellParents(store);
       // The mark comes last, because the stack can overflow, and no rollback may miss a mark.
       written.add(store);
       store.mark();
     }
   }
 
-  synchronized void onStored(Place holder, Object value) {
+  synchronized void onStored(Object value) {
     if (isSaving()) {
       stored = stored.isEmpty() ? Collections.newSetFromMap(new IdentityHashMap<>(4)) : stored;
       stored.add(value);
-      if (holder.isStored()) {
-        tellParents(value, Parents::onStored);
-      }
     }
   }
 
-  /** They call methods of a key, and what those read must not count as the command's work. */
-  private void tellParents(Object node, BiConsumer<Parents, Object> method) {
-    if (parents != null && phase == Phase.COMMAND && strict.isOn() && !isMuted) {
+  private void tellParents(Object node) {
+    Parents known = parents;
+    if (known != null) {
+      observe(() -> known.onReached(node, hashes));
+    }
+  }
+
+  synchronized void tellHashes(Store store, Object key, KeyHashes.Event event) {
+    if (store.kind().isHashed() && !Shape.of(key).isValue) {
+      observe(() -> event.tell(hashes, store, key));
+    }
+  }
+
+  /**
+   * Lets a strict check call methods of a key during a command. Neither what those read nor what
+   * they throw may count as the command's work.
+   */
+  private void observe(Runnable check) {
+    if (phase == Phase.COMMAND && strict.isOn() && !isMuted) {
       isMuted = true;
       try {
-        method.accept(parents, node);
+        check.run();
+      } catch (RuntimeException e) {
+        throw strict.fail(e);
       } finally {
         isMuted = false;
       }
@@ -173,7 +189,7 @@ final class Journal {
   }
 
   synchronized void onTwinUsed(Store store) {
-    if (phase != Phase.IDLE && phase != Phase.QUERY) {
+    if (phase != Phase.IDLE && phase != Phase.QUERY && !isMuted) {
       usedTwins = usedTwins.isEmpty() ? new LinkedHashSet<>() : usedTwins;
       usedTwins.add(store);
     }
@@ -225,6 +241,7 @@ final class Journal {
     }
     if (keyIndex != NO_KEY && place.isStored() && !place.formOf(value).isValue) {
       exposedKeys.add(new ExposedKey(store, value, keyIndex));
+      tellHashes(store, value, KeyHashes::onReached);
     }
   }
 
@@ -292,7 +309,7 @@ final class Journal {
     if (leadsOn && !isLookedUp && firstOf(value) != null) {
       return false;
     }
-    tellParents(value, Parents::onReached);
+    tellParents(value);
     saved.add(
         new Saved(value, form, parts, depth + form.levels, isBelowDoubt || !place.isStored()));
     return leadsOn;
@@ -412,6 +429,7 @@ final class Journal {
     hashed = List.of();
     moves = List.of();
     faultOfLoop = null;
+    hashes.endCall();
     if (parents != null) {
       parents.endCall();
     }

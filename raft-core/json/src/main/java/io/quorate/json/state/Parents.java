@@ -43,7 +43,7 @@ final class Parents {
   /** What the present call has reached. */
   private Set<Object> reached = Set.of();
 
-  /** The hash code of each key among those before any change, or for a heap a copy of the key. */
+  /** A copy of each element of a heap among those, from before any change. */
   private Map<Object, Object> before = Map.of();
 
   /** Walks through a whole state. */
@@ -88,7 +88,7 @@ final class Parents {
   }
 
   /** Remembers the keys that enclose an object or a store, before the call can change it. */
-  void onReached(Object first) {
+  void onReached(Object first, KeyHashes hashes) {
     Object node = first;
     for (Link link = links.get(node); link != null; link = links.get(node)) {
       if (reached.isEmpty()) {
@@ -101,20 +101,11 @@ final class Parents {
       } else if (link.isKey && holder instanceof Store store && !(node instanceof Store)) {
         if (store.kind() == Kind.HEAP) {
           before.put(node, new Copier().copy(node));
-        } else if (!store.kind().isSorted()) {
-          before.put(node, node.hashCode());
+        } else if (store.kind().isHashed()) {
+          hashes.onReached(store, node);
         }
       }
       node = holder;
-    }
-  }
-
-  /**
-   * Notes that the call has added a key anew, which gives it the place of its present hash code.
-   */
-  void onStored(Object key) {
-    if (!before.isEmpty() && before.get(key) instanceof Integer) {
-      before.put(key, key.hashCode());
     }
   }
 
@@ -127,7 +118,7 @@ final class Parents {
       return (earlier instanceof Comparable && ((Comparable<Object>) earlier).compareTo(key) == 0)
           || store.isHeap(/* isWhole= */ true);
     }
-    return (earlier == null || earlier.equals(key.hashCode())) && store.fits(key, -1);
+    return store.fits(key, -1);
   }
 
   /** Forgets the present call. */

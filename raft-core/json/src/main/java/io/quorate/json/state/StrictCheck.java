@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,9 @@ final class StrictCheck {
   private final References references;
   private final Object state;
   private final JsonSharing sharing;
+
+  /** The untracked collections that have been found in order, so that no key scans them again. */
+  private Set<Object> ordered = Set.of();
 
   StrictCheck(
       Places places, Changes changes, References references, Object state, JsonSharing sharing) {
@@ -61,7 +65,24 @@ final class StrictCheck {
    * the state or that only an index has, so this walk confirms each failure.
    */
   private int placesOf(Object node) {
+    return placesOf(places, state, node);
+  }
+
+  private static int placesOf(Places places, Object state, Object node) {
     return new Census(places.root, state, Stream.of(node)).placesOf(node);
+  }
+
+  /**
+   * Checks the keys of hash tables, which may also have led to a refusal.
+   *
+   * @param isGone whether a store has certainly left the state
+   */
+  static @Nullable String faultOfHashes(Places places, Object state, Predicate<Store> isGone) {
+    Store store = places.journal.hashes.misfiled(
+        each -> !isGone.test(each) && placesOf(places, state, each) > 0);
+    return store == null
+        ? null
+        : CommitCheck.faultOfKey(Objects.requireNonNull(places.journal.formOf(store)));
   }
 
   private @Nullable String faultOfLiveParts() {
@@ -127,8 +148,12 @@ final class StrictCheck {
     return has[0];
   }
 
-  /** Checks the changed keys that have moved in a heap, and those of untracked collections. */
+  /** Checks the changed keys of hash tables, heaps and untracked collections. */
   private @Nullable String faultOfKeys() {
+    String fault = faultOfHashes(places, state, references::isGone);
+    if (fault != null) {
+      return fault;
+    }
     for (Store store : journal.written) {
       Form form = Objects.requireNonNull(journal.formOf(store));
       if (store.kind() == Kind.HEAP
@@ -162,14 +187,22 @@ final class StrictCheck {
   }
 
   @SuppressWarnings("unchecked")
-  private static boolean fitsUntracked(Object key, Object container) {
+  private boolean fitsUntracked(Object key, Object container) {
     if (!(keysOf(container) instanceof SortedSet<?> sorted)) {
       return keysOf(container).isEmpty() || keysOf(container).contains(key);
+    }
+    if (!ordered.isEmpty() && ordered.contains(container)) {
+      return true;
     }
     var order = (Comparator<Object>)
         Objects.requireNonNullElse(sorted.comparator(), Comparator.naturalOrder());
     Object[] all = sorted.toArray();
-    return IntStream.range(1, all.length).allMatch(i -> order.compare(all[i - 1], all[i]) < 0);
+    if (IntStream.range(1, all.length).anyMatch(i -> order.compare(all[i - 1], all[i]) >= 0)) {
+      return false;
+    }
+    ordered = ordered.isEmpty() ? Collections.newSetFromMap(new IdentityHashMap<>(2)) : ordered;
+    ordered.add(container);
+    return true;
   }
 
   /** Checks the holders of what has changed, where the call has not passed through them. */

@@ -12,6 +12,7 @@ import io.quorate.runtime.hook.Rules;
 import io.quorate.runtime.hook.StrictChecks;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -167,15 +168,21 @@ public final class TrackedState<S> {
   public void refuse() {
     journal.close();
     if (isStrict()) {
-      failStrictly(journal.faultOfLoop);
-      failStrictly(journal.twins.hasAny() ? new TwinChanges(journal).faultOfReads() : null);
+      check(() -> journal.twins.hasAny() ? new TwinChanges(journal).faultOfReads() : null);
+      check(() -> StrictCheck.faultOfHashes(places, state, _ -> false));
     }
     journal.rollBack();
   }
 
-  private void failStrictly(@Nullable String fault) {
-    if (fault != null) {
-      throw strict.fail(new IllegalStateException("a strict check fails for " + fault));
+  /** A check calls the application's code, whose exception must not fail a replay either. */
+  private void check(Supplier<@Nullable String> check) {
+    try {
+      String fault = journal.faultOfLoop != null ? journal.faultOfLoop : check.get();
+      if (fault != null) {
+        throw new IllegalStateException("a strict check fails for " + fault);
+      }
+    } catch (RuntimeException e) {
+      throw strict.fail(e);
     }
   }
 
@@ -202,8 +209,7 @@ public final class TrackedState<S> {
     if (fault != null) {
       throw new IllegalStateException("a restore would change " + fault);
     } else if (isStrict()) {
-      failStrictly(journal.faultOfLoop);
-      failStrictly(commit.strictFault());
+      check(commit::strictFault);
     }
     commit.adopt();
     return commit;

@@ -70,6 +70,11 @@ public enum Kind {
     return hasKeys() && this != HEAP;
   }
 
+  /** Returns whether the hash code of a key decides where it is found. */
+  public boolean isHashed() {
+    return hasPairs() && !isSorted();
+  }
+
   /** Returns whether the keys are in their natural order, or in that of a comparator. */
   public boolean isSorted() {
     return this == TREE_MAP || this == TREE_SET;

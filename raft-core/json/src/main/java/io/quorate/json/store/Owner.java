@@ -34,6 +34,12 @@ public interface Owner {
     return key;
   }
 
+  /** Is called with each new key of a store. */
+  default void onKeyAdded(Store store, Object key) {}
+
+  /** Is called with the key that a search in a linked hash table has found. */
+  default void onKeyFound(Store store, Object key) {}
+
   /** Is called when the application uses a store that has a {@link Store#twin}. */
   default void onTwinUsed(Store store) {}
 

@@ -161,9 +161,14 @@ sealed class TreeStore extends Store permits HeapStore {
       return index < 0 ? null : pairAt(index);
     }
     copyIfForeign();
-    if (size() > UNINDEXED) {
-      return index().get(key);
+    Pair pair = size() > UNINDEXED ? index().get(key) : scanFor(key);
+    if (pair != null && pair.key() != null) {
+      owner.onKeyFound(this, pair.key());
     }
+    return pair;
+  }
+
+  private @Nullable Pair scanFor(@Nullable Object key) {
     for (int i = 0; i < size(); i++) {
       Pair pair = pairAt(i);
       if (key == pair.key()
