@@ -99,8 +99,8 @@ class DivergenceTest {
     return new DigestVerdict(LogId.FIRST, B, A, term, ruling, 10, asks, named);
   }
 
-  private static DigestVerdict outvotedB(boolean named) {
-    return new DigestVerdict(LogId.FIRST, A, B, 1, ruling(10, WRONG, OUTVOTED), 1, true, named);
+  private static DigestVerdict outvoted(NodeId to, boolean named) {
+    return new DigestVerdict(LogId.FIRST, A, to, 1, ruling(10, WRONG, OUTVOTED), 1, true, named);
   }
 
   private void report(NodeId from, long index, long value, boolean hasRestarted) {
@@ -175,7 +175,7 @@ class DivergenceTest {
   @DisplayName("the leader repeats the mark of a follower until a majority agrees with it again")
   void outvotedFollower() {
     leadWith(RIGHT, RIGHT, WRONG);
-    DigestVerdict diverged = outvotedB(false);
+    DigestVerdict diverged = outvoted(C, false);
     assertThat(sentChecks()).containsExactly(diverged);
     answer(C, 10, WRONG);
     assertThat(sentChecks()).isEmpty();
@@ -440,7 +440,7 @@ class DivergenceTest {
 
     assertThat(transfer(new Transfer(B, true, true))).isEmpty();
     answer(B, 10, WRONG);
-    assertThat(sentChecks()).containsExactly(outvotedB(true));
+    assertThat(sentChecks()).containsExactly(outvoted(B, true));
   }
 
   @Test
@@ -471,7 +471,7 @@ class DivergenceTest {
     assertThat(failed).hasSize(1).doesNotContain("null");
 
     answer(B, 10, WRONG);
-    assertThat(sentChecks()).containsExactly(outvotedB(false));
+    assertThat(sentChecks()).containsExactly(outvoted(B, false));
   }
 
   @Test

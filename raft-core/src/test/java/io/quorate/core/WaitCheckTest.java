@@ -646,7 +646,7 @@ class WaitCheckTest {
         .map(check -> check.message().to())
         .containsExactly(C);
     assertThat(lastMessage())
-        .isEqualTo(new Wait(LogId.FIRST, A, B, 1, Signal.WAITING, WaitLimits.NEVER, 2));
+        .isEqualTo(new Wait(LogId.FIRST, A, C, 1, Signal.WAITING, WaitLimits.NEVER, 2));
   }
 
   @Test
