@@ -25,6 +25,7 @@ import io.quorate.client.HeldLock;
 import io.quorate.client.LockDirectory;
 import io.quorate.client.RequestFlag;
 import io.quorate.client.StatusFormat;
+import io.quorate.concurrent.RequestFuture;
 import io.quorate.message.types.AdminRequest.ChangeMembers;
 import io.quorate.message.types.AdminRequest.FinishUpgrade;
 import io.quorate.message.types.AdminRequest.Operation;
@@ -148,7 +149,7 @@ record OperatorRequests(ServedNode<?, ?> served) {
     var status = served.core().status();
     boolean isWitness = status.configuration().member(status.self()).isWitness();
     return isWitness || served.hasOldRules().getAsBoolean()
-        ? CompletableFuture.failedFuture(new MembershipChangeException(
+        ? RequestFuture.failed(new MembershipChangeException(
             "this server runs a release whose leaders finish the upgrade by themselves."
                 + " See \"quorate status\", or ask a server of preview 10"))
         : CompletableFuture.completedFuture(answer(Bytes.EMPTY));
