@@ -105,7 +105,7 @@ record SnapshotSending(NodeState state) {
 
   /** Returns whether the follower can receive a snapshot, and this server may send its own. */
   private boolean isReceivingSnapshots(Progress follower) {
-    return follower.contact.isHeardWithin(state.options.electionTimeout(), state.now)
+    return follower.contact.hasAnsweredWithin(state.options.electionTimeout(), state.now)
         && (!follower.fullDisk.isFull() || follower.fullDisk.isStuck(state.now))
         && !follower.isLeaving()
         && !state.digestStatus.isDivergedAndNotChosen();
@@ -137,7 +137,7 @@ record SnapshotSending(NodeState state) {
     if (follower.snapshot.isUnderWay()
         || state.digestStatus.isDivergedAndNotChosen()
         || !Witnesses.lacks(state, follower)
-        || !follower.contact.isHeardWithin(state.options.electionTimeout(), state.now)) {
+        || !follower.contact.hasAnsweredWithin(state.options.electionTimeout(), state.now)) {
       return;
     }
     SnapshotMetadata snapshot = snapshotToSend();

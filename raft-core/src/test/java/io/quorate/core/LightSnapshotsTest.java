@@ -125,6 +125,21 @@ class LightSnapshotsTest {
   }
 
   @Test
+  @DisplayName("a new leader makes no copy for a follower until that has answered")
+  void silentSinceElection() {
+    server.step(new Input.Compact(2));
+    server.settle();
+    server.now += T / 10;
+    server.step(new Input.TimePassed());
+    assertThat(only(Effect.SnapshotNeeded.class, server.flush())).isEmpty();
+
+    server.receiveAccepted(C, 1);
+    server.now += T / 10;
+    server.step(new Input.TimePassed());
+    assertThat(only(Effect.SnapshotNeeded.class, server.flush())).hasSize(1);
+  }
+
+  @Test
   @DisplayName("a full disk asks for no copy")
   void fullDisk() {
     server.step(new Input.DiskFull(true));

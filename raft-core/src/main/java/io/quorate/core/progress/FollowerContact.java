@@ -13,6 +13,8 @@ public final class FollowerContact {
   /** Time of the newest answer, or the time at which replication to the follower began. */
   private long heardAt;
 
+  private boolean hasAnswered;
+
   /** Time of the last heartbeat to the follower. */
   private long heartbeatAt;
 
@@ -45,10 +47,11 @@ public final class FollowerContact {
   /** Notes an answer that reports nothing. */
   public void onAnswer(long now) {
     heardAt = now;
+    hasAnswered = true;
   }
 
   public void onAnswer(long answeredRound, FollowerReport newReport, long promise, long now) {
-    heardAt = now;
+    onAnswer(now);
     round = Math.max(round, answeredRound);
     if (newReport.lastApplied() > report.lastApplied()) {
       appliedAt = now;
@@ -98,6 +101,11 @@ public final class FollowerContact {
 
   public boolean isHeardWithin(long time, long now) {
     return now - heardAt < time;
+  }
+
+  /** Like {@link #isHeardWithin}, but the start of the replication does not count as an answer. */
+  public boolean hasAnsweredWithin(long time, long now) {
+    return hasAnswered && isHeardWithin(time, now);
   }
 
   public long round() {

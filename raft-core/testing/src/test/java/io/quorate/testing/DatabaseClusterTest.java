@@ -94,8 +94,6 @@ class DatabaseClusterTest {
       3,
       1,
       RaftConfig.builder()
-          // Commands would pile up during the wait, and compact the log right after the election.
-          .restartWait(Duration.ZERO)
           .snapshots(SnapshotPolicy.ON_DEMAND.toBuilder()
               .everyEntries(10)
               .trailingEntries(0)
@@ -224,9 +222,7 @@ class DatabaseClusterTest {
     cluster.crash(added);
     cluster.await(cluster.node(leader).changeUnchecked(change -> change.addLearner(added)));
     add(80);
-    assertThat(cluster.stateMachine(leader).calls)
-        .as("for the new member")
-        .containsExactly("snapshot");
+    assertThat(cluster.stateMachine(leader).calls).isEmpty();
     assertThat(cluster.stateMachine(follower).calls).isEmpty();
     assertThat(cluster.node(follower).status().snapshotIndex()).isGreaterThan(70);
   }
