@@ -244,7 +244,7 @@ CouldVoteFor(j, m) ==
     /\ m.kind = "PreVote"
     /\ m.from # j
     /\ \/ m.term > node[j].term
-       \/ m.term = node[j].term /\ node[j].vote \in {Nobody, m.from}
+       \/ m.term = node[j].term /\ node[j].vote = Nobody
     /\ AtLeastAsUpToDate(m.last, Last(node[j].log))
 
 AnswerPreVote(j, m) ==

@@ -20,11 +20,6 @@ HasLedItsTerm(i) == node[i].term \in DOMAIN led /\ i \in led[node[i].term].by
 IsDeposedLeader(j) == HasLedItsTerm(j) /\ \E t \in DOMAIN led : t > node[j].term
 IsInElection(j) == node[j].role = "candidate"
 
-(* The entries that the restored server has sent as a leader are no longer in flight. It may lead  *)
-(* that term again if no voter has any of them, and they would then conflict with its new ones.    *)
-IsFromEarlierLife(t) ==
-    restored \in led[t].by /\ ~(node[restored].role = "leader" /\ node[restored].term = t)
-
 (* Server i returns in term t with n entries, and has forgotten its vote. The leader still counts *)
 (* its acknowledgements. A copy from before the first entry is not covered.                       *)
 Forget(i, t, n) ==
@@ -76,7 +71,6 @@ RestartNext ==
               node'[i].role = "candidate" /\ node'[i].term > node[i].term => MayStartElection(i)
        /\ \A i \in Server :     \* fewer states: the commit index of a follower decides nothing here
               node'[i].commit # node[i].commit => node[i].role = "leader"
-       /\ \A a \in msgs' \ msgs : a.kind = "Ack" => ~IsFromEarlierLife(a.term)
        /\ restored' = restored
        /\ isConfirmed' = (isConfirmed \/ HasCaughtUp(restored)')
     \/ \E i \in Server : \E t \in 1..disk[i].term, n \in 1..Len(disk[i].log) : Forget(i, t, n)

@@ -99,8 +99,12 @@ final class Voting {
   }
 
   private boolean wouldVote(PreVote request) {
+    // A candidate that has this server's vote in that term has forgotten it, and may have led the
+    // term already (E32).
     boolean free = request.term() > state.currentTerm
-        || (request.term() == state.currentTerm && isVoteFree(request.from()));
+        || (request.term() == state.currentTerm
+            && state.votedFor == null
+            && isVoteFree(request.from()));
     return free && request.last().isAtLeastAsUpToDateAs(state.log.last());
   }
 
