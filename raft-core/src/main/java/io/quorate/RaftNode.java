@@ -386,7 +386,8 @@ public interface RaftNode<C, R> extends AutoCloseable {
 
   /**
    * Starts an election on this server, even if it hears a leader. This is for clusters without
-   * {@link RaftConfig.Builder#electionTimers}.
+   * {@link RaftConfig.Builder#electionTimers}. After a restart, the election may
+   * {@linkplain RaftConfig.Builder#restartWait wait} if a voter is absent or has a better log.
    *
    * <p>With {@link RaftConfig.Builder#leaseReads}, the call has no effect on a server that has
    * heard a leader within the election timeout. Use {@link #transferLeadership()} instead.

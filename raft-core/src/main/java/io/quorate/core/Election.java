@@ -270,6 +270,7 @@ final class Election {
   void onPreVoteResponse(PreVoteResponse response) {
     voteHints.noteRemoval(response.from(), response.removedAt());
     voteHints.note(response.from(), response.diskId());
+    state.restartWait.onAnswer(response.from(), response.granted());
     if (response.granted()) {
       if (state.role instanceof PreCandidate preCandidate
           && response.term() == state.currentTerm + 1) {

@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>The candidate's log is empty, as in the first election of a cluster.
  * </ul>
  *
+ * <p>When the wait ends, a candidate that a running voter refuses waits a little longer, so that
+ * the better log goes first. That time is limited, because the other voter may be unable to win.
+ *
  * <p>Design: {@code docs/design/membership.md}.
  */
 final class RestartWait {
@@ -40,6 +43,9 @@ final class RestartWait {
   private final RaftLog log;
   private final ElectionTimer.Server server;
   private final long electionTimeout;
+
+  /** Time that a voter with a better log gets for its own election. */
+  private final long headStart;
 
   /** Time from which this server is confirmed. */
   private long confirmedAt;
@@ -53,6 +59,12 @@ final class RestartWait {
   /** Voters that have granted the current pre-vote, and the times from which they are confirmed. */
   private final Map<NodeId, Long> grants = new TreeMap<>();
 
+  /** Voters whose last answer was a refusal, and its time. */
+  private final Map<NodeId, Long> refusals = new TreeMap<>();
+
+  /** Time until which this server lets these voters go first. */
+  private long yieldsUntil;
+
   /** Reason why this rule last held an election back, and the time of that. */
   private @Nullable AwaitedVoters awaited;
 
@@ -63,6 +75,8 @@ final class RestartWait {
     this.log = log;
     this.server = server;
     this.electionTimeout = options.electionTimeout();
+    this.headStart = options.electionTimers() ? 2 * electionTimeout : 0;
+    this.yieldsUntil = server.now();
     this.confirmedAt = server.now() + Math.min(options.restartWait(), Message.MAX_COUNT);
   }
 
@@ -90,6 +104,7 @@ final class RestartWait {
 
   void onElected() {
     confirmedAt = server.now();
+    yieldsUntil = server.now();
     hasLedTerm = true;
   }
 
@@ -99,6 +114,7 @@ final class RestartWait {
    * load might never reach it.
    */
   void onAppendEntries(AppendEntries request) {
+    yieldsUntil = server.now();
     if (target == UNKNOWN) {
       target = Math.max(request.lastIndex(), request.leaderCommit());
     }
@@ -124,6 +140,20 @@ final class RestartWait {
     grants.put(voter, server.now() + unconfirmedNanos);
   }
 
+  /** Notes an answer to a pre-vote, also if it does not count. */
+  void onAnswer(NodeId voter, boolean isGranted) {
+    if (isGranted) {
+      refusals.remove(voter);
+    } else {
+      refusals.put(voter, server.now());
+    }
+  }
+
+  private boolean isRefusing(NodeId voter) {
+    Long at = refusals.get(voter);
+    return at != null && server.now() - at < headStart;
+  }
+
   boolean hasGranted(NodeId voter) {
     return grants.containsKey(voter);
   }
@@ -142,8 +172,14 @@ final class RestartWait {
     List<NodeId> missing = server.configuration().allVoters().stream()
         .filter(voter -> !hasGranted(voter) && !lostDisks.contains(voter))
         .toList();
-    boolean allows = untilQuorum <= 0 || missing.isEmpty() || hasLedTerm || log.lastIndex() == 0;
-    awaited = allows ? null : new AwaitedVoters(missing, untilQuorum);
+    long wait = untilQuorum;
+    if (untilQuorum > 0) {
+      yieldsUntil = server.now() + headStart;
+    } else if (missing.stream().anyMatch(this::isRefusing)) {
+      wait = yieldsUntil - server.now();
+    }
+    boolean allows = wait <= 0 || missing.isEmpty() || hasLedTerm || log.lastIndex() == 0;
+    awaited = allows ? null : new AwaitedVoters(missing, wait);
     awaitedAt = server.now();
     return allows;
   }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** All voters start together, with logs of random lengths and with random terms. */
+/** Voters start together, with logs of random lengths and with random terms. */
 class ColdStartTest {
   private static final int SEEDS = 100;
 
@@ -40,21 +40,33 @@ class ColdStartTest {
     long withWait = 0;
     long without = 0;
     for (int seed = 0; seed < SEEDS; seed++) {
-      Outcome outcome = elect(voters, terms, 6 * T, new SplittableRandom(seed));
+      Outcome outcome = elect(voters, voters, terms, 6 * T, new SplittableRandom(seed));
       assertThat(outcome.hasLongestLog()).as("seed %d", seed).isTrue();
       withWait += outcome.time();
-      without += elect(voters, terms, 0, new SplittableRandom(seed)).time();
+      without += elect(voters, voters, terms, 0, new SplittableRandom(seed)).time();
     }
     assertThat(withWait / SEEDS).isLessThanOrEqualTo(without / SEEDS + T / 10);
   }
 
-  private static Outcome elect(int voters, int terms, long wait, SplittableRandom random) {
+  @ParameterizedTest
+  @CsvSource({"1", "2"})
+  @DisplayName("E32: if one of five voters stays away, the longest log wins at the end of the wait")
+  void oneAbsent(int terms) {
+    for (int seed = 0; seed < SEEDS; seed++) {
+      Outcome outcome = elect(5, 4, terms, 6 * T, new SplittableRandom(seed));
+      assertThat(outcome.hasLongestLog()).as("seed %d", seed).isTrue();
+      assertThat(outcome.time()).as("seed %d", seed).isBetween(6 * T, 8 * T);
+    }
+  }
+
+  private static Outcome elect(
+      int voters, int running, int terms, long wait, SplittableRandom random) {
     List<NodeId> ids =
         IntStream.range(0, voters).mapToObj(number -> NodeId.of("n" + number)).toList();
     CoreOptions options =
         CoreOptions.defaults(T, T / 10).with(changed -> changed.restartWait = wait);
     List<RaftCore> cores = new ArrayList<>();
-    for (NodeId id : ids) {
+    for (NodeId id : ids.subList(0, running)) {
       RecoveredLog log = new RecoveredLog(
           new HardState(1 + random.nextInt(terms), id, 0),
           SnapshotMetadata.bootstrap(ClusterConfiguration.ofVoters(ids)),
@@ -67,7 +79,10 @@ class ColdStartTest {
     List<Message> inFlight = new ArrayList<>();
     for (long now = 0; now < 20 * T; now += STEP) {
       for (Message message : inFlight) {
-        cores.get(ids.indexOf(message.to())).step(now, new Input.Received(message));
+        int to = ids.indexOf(message.to());
+        if (to < running) {
+          cores.get(to).step(now, new Input.Received(message));
+        }
       }
       inFlight.clear();
       for (RaftCore core : cores) {

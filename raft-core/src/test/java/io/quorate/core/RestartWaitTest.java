@@ -155,6 +155,63 @@ class RestartWaitTest {
   }
 
   @Test
+  @DisplayName("a candidate that has forgotten its own election cannot use that term again")
+  void forgottenElection() {
+    server.receiveVoteRequest(C, 2, LAST);
+    server.settle();
+    server.receive(new PreVote(LogId.FIRST, C, A, 2, LAST));
+    PreVoteResponse response = (PreVoteResponse) sent(server.flush()).getLast();
+    assertThat(response.granted()).isFalse();
+    assertThat(response.term()).isEqualTo(2);
+  }
+
+  /** Lets b grant each pre-vote, and c refuse it in a period. Returns the time of the election. */
+  private long electionWithRefusals(long from, long until) {
+    campaign();
+    while (server.core.role() != CANDIDATE) {
+      grant(B, Math.max(0, WAIT - server.now));
+      if (server.now >= from && server.now < until) {
+        refuse(C);
+      }
+      server.pass(T / 10);
+    }
+    return server.now;
+  }
+
+  @Test
+  @DisplayName("a voter that refuses at the end of the wait gets two timeouts to win, and no more")
+  void lateRefusal() {
+    assertThat(electionWithRefusals(WAIT - T / 10, Long.MAX_VALUE))
+        .isBetween(WAIT + 2 * T - T / 5, WAIT + 2 * T + T / 5);
+  }
+
+  @Test
+  @DisplayName("a voter that has refused and fallen silent does not prolong the wait")
+  void earlyRefusal() {
+    assertThat(electionWithRefusals(0, T)).isBetween(WAIT, WAIT + T / 5);
+  }
+
+  @Test
+  @DisplayName("without election timers, nobody yields to a voter that will not campaign")
+  void refusalWithoutTimers() {
+    server = restart(voters(A, B, C), options -> options.electionTimers = false);
+    assertThat(electionWithRefusals(0, Long.MAX_VALUE)).isBetween(WAIT, WAIT + T / 5);
+  }
+
+  @Test
+  @DisplayName("a refusal from before the last leader does not delay the failover")
+  void refusalBeforeLeader() {
+    campaign();
+    grant(B, WAIT);
+    refuse(C);
+    server.receiveAppend(C, 2, LAST, 2, entry(3, 2));
+    server.settle();
+    campaign();
+    grant(B, 0);
+    assertThat(server.core.role()).isEqualTo(CANDIDATE);
+  }
+
+  @Test
   @DisplayName("a confirmed quorum does not wait for the other voters")
   void confirmedQuorum() {
     server = restart(voters(A, B, C, D, E), _ -> {});
