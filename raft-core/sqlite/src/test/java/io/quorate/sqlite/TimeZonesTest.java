@@ -10,6 +10,7 @@ import io.quorate.Entry;
 import io.quorate.RaftConfig;
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
+import io.quorate.runtime.hook.StateMachineHooks;
 import io.quorate.testing.TestCluster;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,6 +22,8 @@ import java.time.LocalDateTime;
 import java.util.Calendar;
 import java.util.List;
 import java.util.TimeZone;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,12 +42,15 @@ class TimeZonesTest {
 
   /** Counts its commands, each of which reads a time in its own way. */
   private static final class Clock extends SqliteStateMachine<String, Integer> {
+    private final transient List<String> attempts = new CopyOnWriteArrayList<>();
+
     Clock(Path directory) throws IOException {
       super(directory);
     }
 
     @Override
     protected Integer apply(Connection db, Entry<String> entry) throws SQLException {
+      attempts.add(entry.command());
       update(db, "CREATE TABLE IF NOT EXISTS calls (way)");
       update(db, "INSERT INTO calls VALUES (?)", entry.command());
       ResultSet row = db.createStatement()
@@ -118,6 +124,23 @@ class TimeZonesTest {
 
       assertThat(moveLastServer(cluster, "UTC")).isEmpty();
       assertThat(cluster.propose("timestamp").result()).isEqualTo(8);
+    }
+  }
+
+  @Test
+  void aFollowerThatAloneKnowsOfOtherZonesRunsTheCommandAgain() {
+    RaftConfig config = RaftConfig.builder().build();
+    try (var cluster = TestCluster.startOnDisk(3, 1, config, home, this::open, Codec.utf8())) {
+      cluster.settle();
+      NodeId follower = cluster.leader().equals(LAST) ? NodeId.of("n1") : LAST;
+      StateMachineHooks.useZoneDifference(cluster.stateMachine(follower), () -> "other zones");
+      IN_DEFAULT_ZONE.forEach(cluster::propose);
+      cluster.settle();
+
+      assertThat(cluster.stateMachine(follower).attempts)
+          .isEqualTo(
+              IN_DEFAULT_ZONE.stream().flatMap(way -> Stream.of(way, way)).toList());
+      assertThat(cluster.await(cluster.node(follower).propose("text")).result()).isEqualTo(5);
     }
   }
 }
