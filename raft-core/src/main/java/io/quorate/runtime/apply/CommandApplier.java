@@ -133,7 +133,6 @@ final class CommandApplier<C, R> {
     this.lastIndex = restored.start().lastApplied();
     this.lastTerm = LogOutline.termAt(found, lastIndex);
     this.undone = new UndoneCommands(application.stateMachine(), found, self);
-    undone.onRestored(lastIndex);
     this.version = restored.version();
     this.stateMachine = application.stateMachine();
     this.timers = new Timers(stateMachine, gate);
@@ -173,7 +172,6 @@ final class CommandApplier<C, R> {
     keyLimits = restored.keyLimits();
     lastIndex = snapshot.lastIncluded().index();
     lastTerm = snapshot.lastIncluded().term();
-    undone.onRestored(lastIndex);
     keyCapacity = restored.keyCapacity();
     timerPause = restored.timerPause();
     begunIndex = lastIndex;
@@ -250,7 +248,7 @@ final class CommandApplier<C, R> {
       throw failureOfTimer(next, e);
     }
     if (outcome != null && outcome.timer() != null) {
-      undone.onTimerLeftOut(next.index());
+      undone.beforeLeavingOut(next.index());
       sessions.afterTimers(next, outcome);
     }
   }
@@ -354,9 +352,6 @@ final class CommandApplier<C, R> {
       }
     } else if (entry.kind() == EntryKind.EXTENSION) {
       keyLimits = sessions.keyLimits();
-      if (CommandOutcome.isIn(entry)) {
-        undone.requireFollowed(CommandOutcome.of(entry));
-      }
     } else {
       version.pass(entry);
     }

@@ -16,8 +16,6 @@ import io.quorate.runtime.worker.NodeFailure;
 import io.quorate.session.SessionTable;
 import io.quorate.spi.LogOutline;
 import java.util.Arrays;
-import java.util.HashSet;
-import java.util.Set;
 
 /**
  * Commands that this server has applied, and that the cluster then counts as failed. Usually a
@@ -40,12 +38,6 @@ public final class UndoneCommands {
 
   /** The commands that had an outcome when the node started, in order, if it was that leader. */
   private final long[] decidedBefore;
-
-  /** The entries whose failed timers this state lacks, until it passes their outcomes. */
-  private final Set<Long> failedTimers = new HashSet<>();
-
-  /** Last entry of the snapshot with which the state has begun. */
-  private long restored;
 
   /** Index of the last command whose caller has got a result from this server. */
   private long acknowledged;
@@ -79,31 +71,6 @@ public final class UndoneCommands {
   void beforeLeavingOut(long command) throws NodeFailure {
     if (command <= acknowledgedBefore && Arrays.binarySearch(decidedBefore, command) < 0) {
       throw dropsAcknowledged(command);
-    }
-  }
-
-  /** Notes that the state continues from a snapshot that ends with this entry. */
-  void onRestored(long index) {
-    restored = index;
-    failedTimers.clear();
-  }
-
-  /** Notes that a timer before this entry counts as failed. */
-  void onTimerLeftOut(long index) throws NodeFailure {
-    beforeLeavingOut(index);
-    failedTimers.add(index);
-  }
-
-  /**
-   * Stops the node at the outcome of a timer that it has not followed. That happens if the storage
-   * has not listed the entry at the start, as after preview 10 has stored it.
-   */
-  void requireFollowed(CommandOutcome outcome) throws NodeFailure {
-    if (outcome.index() > restored && !failedTimers.remove(outcome.index())) {
-      throw new NodeFailure(
-          "a timer before entry " + outcome.index() + " counts as failed, but this server has run"
-              + " it: replace its data, as after a lost disk",
-          Remedy.REPAIR);
     }
   }
 

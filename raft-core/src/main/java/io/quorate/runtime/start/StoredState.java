@@ -85,6 +85,9 @@ public final class StoredState {
       throws IOException {
     Extensions.requireKnownFacts(group, resources.storage().facts(group));
     RecoveredLog log = recover(random, checkNewGroup);
+    if (StateMachineHooks.isTransactional(settings.stateMachine())) {
+      log = TimerOutcomes.addTo(log, group, resources.storage(), snapshots);
+    }
     log = recordLeftOut(log, FailedCommandList.whole(log));
     return restore(log, ClusterNumber.draw(random));
   }

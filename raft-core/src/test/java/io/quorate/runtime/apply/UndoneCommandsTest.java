@@ -79,20 +79,6 @@ class UndoneCommandsTest {
   }
 
   @Test
-  @DisplayName("a server stops at the outcome of a timer that it has run")
-  void unknownOutcomeOfTimer() throws Exception {
-    var timer = new CommandOutcome.FailedTimer(0, "a bad record", false);
-    UndoneCommands undone = afterVoteFor(B);
-    undone.onRestored(2);
-    undone.onTimerLeftOut(3);
-    undone.requireFollowed(new CommandOutcome(2, true, "", timer));
-    undone.requireFollowed(new CommandOutcome(3, true, "", timer));
-
-    assertThatThrownBy(() -> undone.requireFollowed(new CommandOutcome(4, true, "", timer)))
-        .hasMessageContaining("a timer before entry 4 counts as failed");
-  }
-
-  @Test
   @DisplayName("C11: a server restores no snapshot that lacks a command that it has acknowledged")
   void restore() {
     UndoneCommands undone = afterVoteFor(B);
