@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Hashtable;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.LinkedList;
@@ -69,6 +70,7 @@ class IsolationTest {
     transient Map<Integer, Integer> table = new HashMap<>();
     transient Map<String, long[]> samples = new HashMap<>();
     transient Map<String, String> cache = new LinkedHashMap<>(4, 1, true);
+    transient Map<List<Integer>, String> untracked = new Hashtable<>();
     transient Queue<Probe> foreign = new ConcurrentLinkedQueue<>();
 
     void add(int number) {
@@ -167,6 +169,18 @@ class IsolationTest {
     replica.machine.check.reportTo(mistakes::add);
     ask(lab -> lab.foreign.element().visits++);
     assertThat(mistakes).singleElement().asString().contains("although it is a query");
+  }
+
+  @Test
+  void aRollbackGivesTheKeyOfAnUntrackedTableItsOldHashCode() {
+    change(lab -> lab.untracked.put(lab.list, "found"));
+    change(lab -> {
+      lab.untracked.remove(lab.list);
+      lab.list.add(1);
+      lab.untracked.put(lab.list, "found");
+      throw new RefusedException("no");
+    });
+    assertThat(ask(lab -> lab.untracked.get(lab.list))).isEqualTo("\"found\"");
   }
 
   @Test

@@ -402,6 +402,11 @@ final class Journal {
       }
     }
     hashed.forEach(Store::dropIndex);
+    for (Saved each : saved) {
+      if (!each.form.keys.isImmutable) {
+        each.form.shape.refile(each.object, each.parts);
+      }
+    }
     for (Move move : moves.reversed()) {
       move.store.setOwner(move.owner);
       move.store.depth = move.depth;

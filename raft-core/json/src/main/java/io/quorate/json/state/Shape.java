@@ -20,6 +20,8 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -187,6 +189,27 @@ final class Shape {
     }
     if (contents != null && contents.write() != null && !hasContent(value, parts)) {
       contents.write().accept(value, Arrays.copyOfRange(parts, fields.length, parts.length));
+    }
+  }
+
+  /**
+   * Refills a set or a map that does not find a key among these parts. A call may have added that
+   * very key again under another hash code, which {@link #write} cannot see.
+   */
+  void refile(Object value, @Nullable Object[] parts) {
+    // A copy-on-write set has no order or hash codes, and each search would scan it.
+    if (contents == null
+        || contents.write() == null
+        || !(value instanceof Map || value instanceof Set)
+        || value instanceof CopyOnWriteArraySet) {
+      return;
+    }
+    Set<?> keys = value instanceof Map<?, ?> map ? map.keySet() : (Set<?>) value;
+    for (int i = fields.length; i < parts.length; i += contents.width()) {
+      if (!of(parts[i]).isValue && !keys.contains(parts[i])) {
+        contents.write().accept(value, Arrays.copyOfRange(parts, fields.length, parts.length));
+        return;
+      }
     }
   }
 
