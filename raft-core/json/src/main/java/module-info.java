@@ -28,5 +28,5 @@ module io.quorate.json {
       com.fasterxml.jackson.databind;
 
   provides com.fasterxml.jackson.databind.Module with
-      io.quorate.json.format.ModuleBinding;
+      io.quorate.json.format.mapper.ModuleBinding;
 }

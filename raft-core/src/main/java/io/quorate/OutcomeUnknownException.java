@@ -3,6 +3,8 @@ package io.quorate;
 
 import io.quorate.model.Internal;
 import io.quorate.text.FailureReason;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The server accepted the request, but does not know its outcome. A command may have been applied
@@ -16,7 +18,7 @@ public final class OutcomeUnknownException extends RaftException {
   @SuppressWarnings("StaticAssignmentOfThrowable") // It has no stack trace, and callers get copies.
   private static final OutcomeUnknownException REPEAT = withReason(
       FailureReason.REPEAT,
-      ofHandled(
+      ofLostResult(
           "the cluster has applied the first command with this key, but no longer knows its result"));
 
   private final boolean isHandled;
@@ -32,23 +34,16 @@ public final class OutcomeUnknownException extends RaftException {
   }
 
   /**
-   * Returns the exception for a command of which only the result is unknown.
-   *
-   * @hidden
-   */
-  @Internal
-  public static OutcomeUnknownException ofHandled(String message) {
-    return new OutcomeUnknownException(message, message, true);
-  }
-
-  /**
    * Returns the exception for a command whose result is lost. Do not retry it.
    *
+   * @param message the reason, or null if the cluster has only forgotten the result
    * @hidden
    */
   @Internal
-  public static OutcomeUnknownException ofLostResult() {
-    return ofHandled("the cluster has handled the command, but no longer knows its result");
+  public static OutcomeUnknownException ofLostResult(@Nullable String message) {
+    String text = Objects.requireNonNullElse(
+        message, "the cluster has handled the command, but no longer knows its result");
+    return new OutcomeUnknownException(text, text, true);
   }
 
   /**

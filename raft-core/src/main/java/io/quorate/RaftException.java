@@ -80,12 +80,8 @@ public abstract sealed class RaftException extends RuntimeException implements C
   }
 
   /**
-   * Returns the message without the words that only describe the type. A server sends this text,
-   * because its client may fail with another type.
-   *
-   * @hidden
+   * Returns the message without the words that only describe the type, such as "try again later".
    */
-  @Internal
   public final String detail() {
     return detail;
   }

@@ -134,7 +134,7 @@ public final class RetriedCommand {
     return switch (response.outcome()) {
       case RESULT_LOST ->
         RaftException.withReason(
-            ReasonField.in(response), OutcomeUnknownException.ofHandled(reason));
+            ReasonField.in(response), OutcomeUnknownException.ofLostResult(reason));
       // One server can refuse a command that another one has accepted before.
       case REFUSED ->
         retries.isUnknown()

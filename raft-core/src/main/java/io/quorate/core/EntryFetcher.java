@@ -5,6 +5,7 @@ import io.quorate.core.Role.Leader;
 import io.quorate.core.api.Effect;
 import io.quorate.core.log.EntryFetch;
 import io.quorate.core.progress.Progress;
+import io.quorate.core.progress.RelayRequest;
 import io.quorate.model.LogEntry;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

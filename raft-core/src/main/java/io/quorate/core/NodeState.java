@@ -12,6 +12,7 @@ import io.quorate.core.log.ProtocolViolation;
 import io.quorate.core.log.RaftLog;
 import io.quorate.core.progress.FullDiskFollower;
 import io.quorate.core.progress.LastAdmission;
+import io.quorate.core.progress.RelayRequest;
 import io.quorate.core.quorum.Succession;
 import io.quorate.message.Message;
 import io.quorate.model.ClusterConfiguration;

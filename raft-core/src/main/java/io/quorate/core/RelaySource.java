@@ -4,6 +4,7 @@ package io.quorate.core;
 import static java.util.Objects.requireNonNull;
 
 import io.quorate.core.Role.Leader;
+import io.quorate.core.progress.RelayRequest;
 import io.quorate.message.types.CopiedEntries;
 import io.quorate.message.types.CopyEntries;
 import io.quorate.model.LogEntry;

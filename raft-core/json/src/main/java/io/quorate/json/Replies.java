@@ -75,7 +75,7 @@ final class Replies {
   @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // The record has named R.
   <R extends @Nullable Object> R decode(Bytes reply) {
     if (reply.equals(LOST)) {
-      throw OutcomeUnknownException.ofLostResult();
+      throw OutcomeUnknownException.ofLostResult(null);
     } else if (isRefusal(reply)) {
       throw new RefusedException(reply.from(1).toUtf8());
     }

@@ -323,7 +323,7 @@ public final class TypedService<S> {
       return replies.decode(reply);
     } catch (IllegalArgumentException e) {
       FormatLog.onLostResult(command.getClass(), e);
-      throw OutcomeUnknownException.ofLostResult();
+      throw OutcomeUnknownException.ofLostResult(null);
     }
   }
 }

@@ -479,12 +479,12 @@ final class CommandApplier<C, R> {
     if (!proposal.isOfClient()) {
       proposal.applied(result);
     } else if (outcome == null) {
-      proposal.fail(OutcomeUnknownException.ofLostResult());
+      proposal.fail(OutcomeUnknownException.ofLostResult(null));
     } else if (outcome.bytes != null) {
       proposal.answer(CachedOutcome.resultIn(outcome.bytes));
     } else {
       proposal.fail(
-          OutcomeUnknownException.ofHandled(Preview10Texts.RESULT_REFUSED + outcome.refusal));
+          OutcomeUnknownException.ofLostResult(Preview10Texts.RESULT_REFUSED + outcome.refusal));
     }
   }
 
@@ -592,7 +592,7 @@ final class CommandApplier<C, R> {
       undone.onAcknowledged(index);
       answerRetry(proposal, CachedOutcome.resultIn(outcome), duplicate.index());
     } else {
-      proposal.fail(OutcomeUnknownException.ofLostResult());
+      proposal.fail(OutcomeUnknownException.ofLostResult(null));
     }
   }
 
@@ -617,7 +617,7 @@ final class CommandApplier<C, R> {
   void settleCovered(PendingProposal<?, ?> proposal) {
     long term = sessions.termAt(proposal.index());
     if (term == proposal.takenIn()) {
-      proposal.fail(OutcomeUnknownException.ofLostResult());
+      proposal.fail(OutcomeUnknownException.ofLostResult(null));
     } else if (term == 0) {
       proposal.fail(PendingProposal.hiddenBySnapshot());
     } else {

@@ -24,7 +24,7 @@ class ResponsesTest {
   void aRepeatDiffersFromAnotherLostResult() {
     assertThat(RaftException.reasonOf(inClient(OutcomeUnknownException.ofRepeat())))
         .isEqualTo(FailureReason.REPEAT);
-    assertThat(RaftException.reasonOf(inClient(OutcomeUnknownException.ofLostResult())))
+    assertThat(RaftException.reasonOf(inClient(OutcomeUnknownException.ofLostResult(null))))
         .isEqualTo(FailureReason.OTHER);
   }
 

@@ -58,7 +58,7 @@ class StarterPromiseTest {
       "leadership-ended", new LeadershipEndedException(1),
       "unavailable", new UnavailableException("later"),
       "unknown-outcome", new OutcomeUnknownException("timeout"),
-      "lost-result", OutcomeUnknownException.ofLostResult(),
+      "lost-result", OutcomeUnknownException.ofLostResult(null),
       "failed-command", new CommandFailedException("a bug", null));
 
   /** The failures with an answer of their own since preview 4. */

@@ -328,7 +328,7 @@ public final class RemoteClient<C, R> {
     private void succeed(ClientResponse response) {
       if (response.outcome() == Outcome.DONE_WITH_NULL) {
         // The index of a command is not known without its result.
-        fail(OutcomeUnknownException.ofLostResult());
+        fail(OutcomeUnknownException.ofLostResult(null));
       } else {
         session.onResult(this);
         future.complete(results.in(response));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.json.format;
+package io.quorate.json.format.mapper;
 
 import com.fasterxml.jackson.databind.module.SimpleModule;
 

@@ -1,28 +1,28 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.core;
+package io.quorate.core.progress;
 
 import io.quorate.core.log.EntryFetch;
 import io.quorate.model.EntryId;
 
 /** A learner to which this server relays the log, and its last request. */
-final class RelayRequest {
+public final class RelayRequest {
   /** Older entries for the learner. */
-  final EntryFetch fetch = new EntryFetch();
+  public final EntryFetch fetch = new EntryFetch();
 
-  EntryId known = EntryId.NONE;
+  public EntryId known = EntryId.NONE;
 
   /** Time at which the last entries were sent. */
-  long sentAt;
+  public long sentAt;
 
   /** Time at which bytes of a large message last reached the learner. */
-  long deliveredAt;
+  public long deliveredAt;
 
   /** Number of times that the entries after the known one were sent. */
-  int sends;
+  public int sends;
 
   /** The request has no answer yet, not even an empty one. */
-  boolean isUnanswered;
+  public boolean isUnanswered;
 
   /** The learner waits for entries after the known one. */
-  boolean waits;
+  public boolean waits;
 }
