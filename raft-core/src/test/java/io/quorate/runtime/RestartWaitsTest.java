@@ -7,6 +7,7 @@ import static io.quorate.runtime.SteppedNode.C;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.Health;
 import io.quorate.RaftConfig;
 import io.quorate.fixtures.FaultyStorage;
 import io.quorate.message.types.PreVoteResponse;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.Test;
 class RestartWaitsTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
-  private static String findingAfterRestart(RaftConfig config, @Nullable Duration sinceTornWrite) {
+  private static SteppedNode restarted(RaftConfig config, @Nullable Duration sinceTornWrite) {
     SteppedNode first = new SteppedNode(A, B, C);
     first.append(C, 1, EntryId.NONE, 0, new LogEntry(1, 1, EntryKind.NO_OP, Bytes.EMPTY));
     first.workers.runAll();
@@ -36,10 +37,18 @@ class RestartWaitsTest {
     if (sinceTornWrite != null) {
       storage.tearAt(Instant.ofEpochMilli(first.workers.clockMillis()).minus(sinceTornWrite));
     }
-    SteppedNode second = new SteppedNode(config, storage, new StartMode.Restart(), null);
-    second.workers.pass(Duration.ofSeconds(3).toNanos());
-    second.transport.deliver(new PreVoteResponse(LogId.FIRST, B, A, 2, true, 0, 0));
-    second.workers.runAll();
+    return new SteppedNode(config, storage, new StartMode.Restart(), null);
+  }
+
+  private static void grantAfter(Duration time, SteppedNode node) {
+    node.workers.pass(time.toNanos());
+    node.transport.deliver(new PreVoteResponse(LogId.FIRST, B, A, 2, true, 0, 0));
+    node.workers.runAll();
+  }
+
+  private static String findingAfterRestart(RaftConfig config, @Nullable Duration sinceTornWrite) {
+    SteppedNode second = restarted(config, sinceTornWrite);
+    grantAfter(Duration.ofSeconds(3), second);
     return second.node.health().findings().stream()
         .filter(finding -> finding.kind().equals("waiting-for-voters"))
         .map(Finding::problem)
@@ -74,5 +83,26 @@ class RestartWaitsTest {
     assertThat(findingAfterRestart(waiting(ChronoUnit.FOREVER.getDuration()), null))
         .contains("without a time limit");
     assertThatThrownBy(() -> waiting(MINUTE.negated())).hasMessageContaining("restartWait");
+  }
+
+  @Test
+  @DisplayName("a long wait is an outage that names the voters, and no loss of the majority")
+  void outage() {
+    SteppedNode node = restarted(waiting(MINUTE), null);
+    var command = node.propose("any");
+    for (int i = 0; i < 100; i++) {
+      grantAfter(Duration.ofMillis(200), node);
+    }
+
+    Health health = node.node.health();
+    assertThat(health.findings())
+        .extracting(Finding::kind)
+        .endsWith("waiting-for-voters", "no-leader");
+    assertThat(health.findings().getLast().advice())
+        .isEqualTo("A quorum runs, but the election waits for c.");
+    assertThat(health.ready()).isFalse();
+    assertThat(health.waitsFor()).isEqualTo("a waits for a leader, and the election waits for c");
+    assertThat(command.failure())
+        .hasMessage("no leader is known, because the election waits for [c]");
   }
 }

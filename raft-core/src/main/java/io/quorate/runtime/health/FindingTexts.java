@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.health;
 
+import io.quorate.core.api.AwaitedVoters;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
@@ -42,5 +43,10 @@ final class FindingTexts {
     String first =
         servers.stream().limit(last).map(String::valueOf).collect(Collectors.joining(", "));
     return first.isEmpty() ? servers.get(last).toString() : first + " and " + servers.get(last);
+  }
+
+  /** Returns why there is no leader while an election waits. */
+  static String waitFor(AwaitedVoters awaited) {
+    return "the election waits for " + names(awaited.voters());
   }
 }

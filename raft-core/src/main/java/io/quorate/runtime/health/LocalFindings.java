@@ -156,6 +156,25 @@ final class LocalFindings {
     List<NodeId> unreachable = status.configuration().voters().stream()
         .filter(voter -> !voter.equals(status.self()) && whyUnreachable.apply(voter) != null)
         .toList();
+    String advice;
+    if (healthFacts.awaited() != null) {
+      advice = "A quorum runs, but " + FindingTexts.waitFor(healthFacts.awaited()) + ".";
+    } else if (!unreachable.isEmpty()
+        && Quorum.isReached(
+            configuration,
+            voter -> !lost.contains(voter)
+                && (voter.equals(self) || whyUnreachable.apply(voter) == null))) {
+      // Only the voter with the best log learns that the election waits.
+      advice = "A quorum is connected, so look at the findings of its other servers.";
+    } else {
+      advice = (unreachable.stream()
+                  .map(whyUnreachable)
+                  .noneMatch(why -> why != null && why.cause() == Cause.PORT_CLOSED)
+              ? "Check the other servers, their disks and the network."
+              : "Start the missing servers, or check the network.")
+          + " A quorum must run."
+          + (status.last().index() == 0 ? "" : " If their disks are lost, " + MAJORITY_LOST);
+    }
     return finding(
         FindingKind.NO_LEADER,
         status,
@@ -163,13 +182,7 @@ final class LocalFindings {
             + (unreachable.isEmpty()
                 ? "."
                 : ", and cannot reach " + FindingTexts.names(unreachable) + "."),
-        (unreachable.stream()
-                    .map(whyUnreachable)
-                    .noneMatch(why -> why != null && why.cause() == Cause.PORT_CLOSED)
-                ? "Check the other servers, their disks and the network."
-                : "Start the missing servers, or check the network.")
-            + " A quorum must run."
-            + (status.last().index() == 0 ? "" : " If their disks are lost, " + MAJORITY_LOST));
+        advice);
   }
 
   /** Returns the finding of a node whose election waits for voters that may have a better log. */

@@ -4,6 +4,7 @@ package io.quorate.runtime.health;
 import static java.util.Objects.requireNonNullElse;
 
 import io.quorate.Health;
+import io.quorate.core.api.AwaitedVoters;
 import io.quorate.core.api.Backlog;
 import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.DigestVerdicts;
@@ -142,12 +143,13 @@ public final class NodeHealth {
       findings.add(0, problem);
     }
     // Servers that start together wait for each other for a moment, which is no problem.
-    if (healthFacts.awaited() != null && leader.missingFor() >= 2 * electionTimeout) {
-      findings.add(0, localFindings.awaitsVoters(status, healthFacts.awaited()));
+    AwaitedVoters awaited = healthFacts.awaited();
+    if (awaited != null && leader.missingFor() >= 2 * electionTimeout) {
+      findings.add(0, localFindings.awaitsVoters(status, awaited));
     }
     addLasting(status, healthFacts, findings);
     boolean isLive = remedy != Remedy.RESTART && remedy != Remedy.RESTART_OR_SKIP;
-    String waitsFor = waitsFor(status, noMember, localFindings.isStuck(healthFacts, now));
+    String waitsFor = waitsFor(status, noMember, awaited, localFindings.isStuck(healthFacts, now));
     if (receivesNothing(status)) {
       leader.onFallingBehind();
     }
@@ -249,7 +251,11 @@ public final class NodeHealth {
   }
 
   /** Returns why this node is not ready even if it has all entries, or an empty string. */
-  private String waitsFor(CoreStatus status, @Nullable String noMember, boolean isStuck) {
+  private String waitsFor(
+      CoreStatus status,
+      @Nullable String noMember,
+      @Nullable AwaitedVoters awaited,
+      boolean isStuck) {
     if (status.stopReason() != null) {
       return status.self() + " has stopped";
     } else if (noMember != null) {
@@ -257,7 +263,8 @@ public final class NodeHealth {
     } else if (!seeds.mayServe()) {
       return requireNonNullElse(seeds.objection(), status.self() + " waits for its seeds");
     } else if (status.leader() == null && !isBusyInTransfer(status)) {
-      return status.self() + " waits for a leader";
+      return status.self() + " waits for a leader"
+          + (awaited == null ? "" : ", and " + FindingTexts.waitFor(awaited));
     } else if (status.lostDisk()
         || LocalFindings.isReturning(status.self(), status.configuration())) {
       return status.self() + " has lost its disk, and waits for its "

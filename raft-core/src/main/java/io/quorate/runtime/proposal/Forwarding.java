@@ -3,6 +3,7 @@ package io.quorate.runtime.proposal;
 
 import io.quorate.NotLeaderException;
 import io.quorate.client.UrgentCommands;
+import io.quorate.core.api.AwaitedVoters;
 import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.Proposal;
 import io.quorate.core.api.Refusal;
@@ -150,7 +151,10 @@ public final class Forwarding {
   /** Returns the failure of a command that no leader has taken. Safe for use by any thread. */
   NotLeaderException notTaken() {
     CoreStatus status = coreHandle.status();
-    return NotLeaderException.ofCommand(status.self(), status.leader(), coreHandle.whyNoMember());
+    AwaitedVoters awaited = coreHandle.healthFacts().awaited();
+    String why =
+        awaited == null ? coreHandle.whyNoMember() : "the election waits for " + awaited.voters();
+    return NotLeaderException.ofCommand(status.self(), status.leader(), why);
   }
 
   /** Sends proposals to the leader, in as few messages as possible. */

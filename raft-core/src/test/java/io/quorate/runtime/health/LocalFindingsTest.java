@@ -1,12 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.health;
 
+import static io.quorate.runtime.SteppedNode.A;
+import static io.quorate.runtime.SteppedNode.B;
+import static io.quorate.runtime.SteppedNode.C;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Health;
 import io.quorate.core.api.HealthFacts;
 import io.quorate.core.api.StopReason.Remedy;
+import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.GroupId;
+import io.quorate.model.NodeId;
 import io.quorate.runtime.SteppedNode;
 import io.quorate.runtime.worker.NodeFailure;
 import io.quorate.spi.Unreachable;
@@ -92,5 +98,22 @@ class LocalFindingsTest {
     assertThat(health.findings().get(0).toString())
         .startsWith("a has stopped: writing the log failed: java.io.IOException: no such device.")
         .contains("Restart the process.");
+  }
+
+  @Test
+  @DisplayName("a server that reaches a quorum does not suspect the loss of the majority")
+  void connectedQuorum() {
+    assertThat(adviceWithout(List.of(C), List.of())).startsWith("A quorum is connected");
+    assertThat(adviceWithout(List.of(B, C), List.of())).contains("The majority is lost");
+    assertThat(adviceWithout(List.of(C), List.of(B))).contains("The majority is lost");
+  }
+
+  private static String adviceWithout(List<NodeId> down, List<NodeId> wiped) {
+    var findings = new LocalFindings(
+        GroupId.FIRST, 1, 1, id -> down.contains(id) ? Unreachable.of("not connected") : null);
+    var facts =
+        new HealthFacts(Long.MAX_VALUE, Long.MAX_VALUE, Map.of(), Map.of(), wiped, null, 0, null);
+    var status = MemberFindingsTest.leader(ClusterConfiguration.ofVoters(List.of(A, B, C)), 1);
+    return requireNonNull(findings.find(status, facts, null, 1, 0, 0)).advice();
   }
 }

@@ -41,7 +41,7 @@ class MemberFindingsTest {
         followers);
   }
 
-  private static CoreStatus leader(
+  static CoreStatus leader(
       ClusterConfiguration configuration, long lastIndex, FollowerStatus... followers) {
     EntryId last = new EntryId(lastIndex, 1);
     return new CoreStatus(

@@ -197,6 +197,10 @@ public final class Diagnosis {
     if (!SplitBrain.isQuorum(voting, best.configuration())) {
       return Optional.of(finding);
     }
+    if (reported.stream().map(Finding::kind).anyMatch(FindingKind.WAITING_FOR_VOTERS::is)) {
+      return advise(
+          finding, "A quorum runs: " + voting + ". Its election waits for absent voters.");
+    }
     List<NodeId> slow =
         voting.stream().filter(id -> has(FindingKind.DISK_SLOW.id(), id)).toList();
     List<NodeId> prompt = voting.stream().filter(id -> !slow.contains(id)).toList();

@@ -233,6 +233,16 @@ class ServiceSummaryTest {
   }
 
   @Test
+  void theAdviceBlamesTheWaitForVotersAndNotTheNetwork() {
+    leader = null;
+    c.answers = false;
+    a.report("no-leader", a);
+    b.report("waiting-for-voters", b);
+    assertThat(adviceOn("no-leader", Map.of()))
+        .isEqualTo("A quorum runs: [a, b]. Its election waits for absent voters.");
+  }
+
+  @Test
   void nobodyIsToldToStartAServerThatRefusesACertificate() {
     b.answers = false;
     var silent = Map.of(b.id, new Unreachable(Cause.CERTIFICATE, "any words"));
