@@ -22,6 +22,6 @@ public final class TwoClusters {
             + " with the same name, and both may accept writes.",
         "Seeds without data have formed a second cluster, or servers of an earlier cluster still"
             + " run. Stop the servers of the unwanted cluster, save the writes that only it has,"
-            + " and start them with empty data directories.");
+            + " start them with empty data directories, and add them with \"quorate member add\".");
   }
 }

@@ -119,8 +119,8 @@ final class SeedCheck {
         self + " refuses requests, because its seed " + seed + " belongs to another cluster: group "
             + own.group().value() + " has the identity " + own.identity() + " on " + self
             + ", and " + identity + " on " + seed + ".",
-        "Choose the cluster that you keep, and start the other one's servers with empty data"
-            + " directories. If they are meant to be two clusters, correct the seeds. See \"Split"
-            + " brain\" in docs/operate/recovery.md.");
+        "Choose the cluster that you keep, start the other one's servers with empty data"
+            + " directories, and add them with \"quorate member add\". If they are meant to be two"
+            + " clusters, correct the seeds. See \"Split brain\" in docs/operate/recovery.md.");
   }
 }

@@ -81,7 +81,9 @@ class SeedCheckTest {
         () -> review(ClusterConfiguration.ofVoters(List.of(A, C))))) {
       assertThat(check.onAnswers(B, List.of(answer(OTHER, 0), EMPTY))).isTrue();
       assertThat(check.onAnswers(B, List.of())).isFalse();
-      assertThat(verdict).contains("its seed b belongs to another cluster", OTHER.toString());
+      assertThat(verdict)
+          .contains(
+              "its seed b belongs to another cluster", OTHER.toString(), "quorate member add");
       end.run();
       assertThat(verdict).isEqualTo("serves");
     }
