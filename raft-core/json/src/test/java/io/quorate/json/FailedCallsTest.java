@@ -16,6 +16,7 @@ import io.quorate.json.Troubles.Take;
 import io.quorate.json.Troubles.Trouble;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.worker.StackSize;
+import io.quorate.text.SafeLogger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -258,5 +259,24 @@ class FailedCallsTest {
 
       assertThat(troubles.history()).containsExactly(1);
     }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"BUG", "BUG_IN_DEADLINE"})
+  void theLogBlamesTheTimerAndNotTheEntry(Trouble trouble) {
+    List<String> lines = new ArrayList<>();
+    SafeLogger.redirect(lines::add, () -> {
+      Troubles troubles = start(1, Release.USUAL);
+      try (var cluster = troubles.cluster) {
+        troubles.call(new Take(1, 1, trouble));
+        cluster.advance(ofSeconds(1));
+      }
+    });
+
+    String deadline = trouble == Trouble.BUG ? " with the deadline \\S+Z" : "";
+    assertThat(lines)
+        .noneMatch(line -> line.contains("has failed on entry"))
+        .anyMatch(line -> line.matches("ERROR n1: a timer" + deadline
+            + " has failed before entry \\d+, and was rolled back: .+"));
   }
 }

@@ -11,6 +11,7 @@ import io.quorate.runtime.proposal.PendingProposal;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.text.Failures;
 import io.quorate.text.SafeLogger;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +33,8 @@ final class BlockedApplyQueue<C, R> {
       int position,
       @Nullable PendingProposal<C, R> proposal,
       Throwable failure,
-      Input.ApplyFailed report) {
+      Input.ApplyFailed report,
+      @Nullable Instant deadline) {
     boolean isOfTimer() {
       return report.failure().timer() != null;
     }
@@ -122,10 +124,12 @@ final class BlockedApplyQueue<C, R> {
   }
 
   private void log(Failed<C, R> command) {
-    Failures.log(
-        LOG,
-        name + ": the state machine has failed on entry " + command.entry().index(),
-        command.failure);
+    long index = command.entry().index();
+    String what = command.isOfTimer()
+        ? "a timer" + (command.deadline == null ? "" : " with the deadline " + command.deadline)
+            + " has failed before entry " + index + ", and was rolled back"
+        : "the state machine has failed on entry " + index;
+    Failures.log(LOG, name + ": " + what, command.failure);
   }
 
   /** Notes that the failed command counts as failed everywhere, or gets a further attempt. */

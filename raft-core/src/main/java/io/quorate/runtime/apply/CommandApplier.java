@@ -255,6 +255,7 @@ final class CommandApplier<C, R> {
 
   /** An entry has only one outcome. So this tries out whether its command will fail too. */
   private CommandFailure failureOfTimer(LogEntry next, Throwable cause) throws NodeFailure {
+    Instant deadline = timers.failedDeadline();
     Attempt again = attempts.after(cause);
     String ofCommand = null;
     try {
@@ -267,7 +268,7 @@ final class CommandApplier<C, R> {
     }
     var timer = new FailedTimer(timers.calls(), Failures.describe(cause), ofCommand != null);
     var failure = new CommandOutcome(next.index(), true, requireNonNullElse(ofCommand, ""), timer);
-    return new CommandFailure(cause, new Input.ApplyFailed(failure, again));
+    return new CommandFailure(cause, new Input.ApplyFailed(failure, again), deadline);
   }
 
   /** Makes the present state known to {@link #deadline} and {@link #keyCapacity}. */
@@ -506,7 +507,7 @@ final class CommandApplier<C, R> {
         throw brokenAt(entry, e);
       }
       var failure = new CommandOutcome(entry.index(), true, Failures.describe(e));
-      throw new CommandFailure(e, new Input.ApplyFailed(failure, attempts.after(e)));
+      throw new CommandFailure(e, new Input.ApplyFailed(failure, attempts.after(e)), null);
     }
   }
 

@@ -121,7 +121,7 @@ final class EntryApplier<C, R> {
       try {
         applyWithTimers(batch, entry, outcome, proposal);
       } catch (CommandFailure e) {
-        awaitOutcome(new Failed<>(batch, i, proposal, e.failure(), e.report()));
+        awaitOutcome(new Failed<>(batch, i, proposal, e.failure(), e.report(), e.deadline()));
         return;
       }
     }
@@ -241,7 +241,12 @@ final class EntryApplier<C, R> {
       }
     } catch (CommandFailure e) {
       awaitOutcome(new Failed<>(
-          failed.batch(), failed.position(), failed.proposal(), e.failure(), e.report()));
+          failed.batch(),
+          failed.position(),
+          failed.proposal(),
+          e.failure(),
+          e.report(),
+          e.deadline()));
       return;
     } finally {
       commands.use(Attempt.FIRST);

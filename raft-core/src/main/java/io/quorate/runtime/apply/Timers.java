@@ -92,6 +92,12 @@ public final class Timers {
     return calls;
   }
 
+  /** Returns the deadline of the call that has just thrown, or null if asking for it has thrown. */
+  @Nullable
+  Instant failedDeadline() {
+    return isKnown ? Instant.ofEpochMilli(deadline) : null;
+  }
+
   /**
    * Goes on until nothing is due, or until this many calls have returned. After a call has thrown,
    * this continues exactly there.
