@@ -132,6 +132,34 @@ class StateCommandTest {
   }
 
   @Test
+  void namesTheWayOutIfAQuorumRunsWithoutALeader() throws IOException {
+    var seeds = Map.of(NodeId.of("n1"), address, NodeId.of("n2"), TestServers.freeAddress());
+    for (boolean isRestart : List.of(false, true)) {
+      List<RaftNode<TypedCommand<Bank, ?>, Bytes>> nodes = new ArrayList<>();
+      try {
+        for (var seed : seeds.entrySet()) {
+          String id = seed.getKey().value();
+          nodes.add(Bank.SERVICE
+              .newStateMachine()
+              .nodeBuilder()
+              .transport(Bank.transport(id, seed.getValue()))
+              .dataDirectory(directory.resolve(id))
+              .config(Steady.CONFIG)
+              .seeds(seeds)
+              .start());
+        }
+        if (isRestart) {
+          assertFails(run("state", "--timeout", "1s"), "add --from SERVER");
+        } else {
+          Steady.elect(nodes.subList(0, 1)).propose(new Deposit("ann", 5)).join();
+        }
+      } finally {
+        Steady.close(nodes);
+      }
+    }
+  }
+
+  @Test
   @Tag("thorough")
   void aClientsCertificateCanQueryButCannotPrintTheState() throws Exception {
     X509Bundle authority = subject("ca").setIsCertificateAuthority(true).buildSelfSigned();

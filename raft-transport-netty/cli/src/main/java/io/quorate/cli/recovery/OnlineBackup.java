@@ -48,10 +48,11 @@ record OnlineBackup(
       try {
         return Waits.join(server == null ? client.backup(target) : client.backup(target, server));
       } catch (CompletionException e) {
-        if (e.getCause() instanceof RaftException && !hasLeader(reports) && !mayElect(reports)) {
+        if (e.getCause() instanceof RaftException && !hasLeader(reports)) {
           throw new IllegalStateException(
-              "no quorum of the voters answers, so none can confirm the state. Run \"quorate"
-                  + " status\", or add " + wayOut + " that may lack writes",
+              (mayElect(reports) ? "the voters have no leader" : "no quorum of the voters answers")
+                  + ", so none can confirm the state. Run \"quorate status\", or add " + wayOut
+                  + " that may lack writes",
               e);
         }
         // The quorum may have been lost just now.
