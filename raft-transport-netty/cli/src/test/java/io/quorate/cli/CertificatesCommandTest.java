@@ -96,12 +96,12 @@ class CertificatesCommandTest {
   @Tag("slow")
   void aRenewalKeepsTheValidityAndRefusesARetiredAuthority() throws Exception {
     Run first = certificates("--client=billing_api", "--operator=ann@example.com", "--days=30");
-    assertThat(first.out()).contains("Created the new authority");
+    assertThat(first.out()).contains("Created the new authority", "(CN=Quorate authority ");
     Instant end = endOf("billing_api");
 
     Run renewal = certificates("--client=billing_api");
     assertThat(renewal.out())
-        .contains("Reused the existing authority")
+        .contains("Reused the existing authority", "(CN=Quorate authority ")
         .containsPattern("billing_api expires on [-\\d]+\\R")
         .containsPattern("ann@example.com expires on [-\\d]+ \\(not renewed\\)");
     assertThat(endOf("billing_api")).isBetween(end, end.plus(Duration.ofHours(2)));

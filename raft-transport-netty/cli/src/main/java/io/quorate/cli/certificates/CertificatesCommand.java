@@ -111,8 +111,9 @@ public final class CertificatesCommand implements Callable<Integer> {
       folder.write(OWN, "CERTIFICATE", own.getCertificate().getEncoded());
     }
     PrintWriter out = spec.commandLine().getOut();
-    out.println((isNew ? "Created the new" : "Reused the existing") + " authority " + key
-        + ", which expires on " + endOf(signer) + ".");
+    out.println((isNew ? "Created the new" : "Reused the existing") + " authority " + key + " ("
+        + Printable.of(signer.getSubjectX500Principal().getName()) + "), which expires on "
+        + endOf(signer) + ".");
     out.println("Wrote " + names.keySet() + " in " + root + ". Give each owner only its folder.");
     for (Folder folder : foldersIn(root)) {
       String owner = String.valueOf(folder.path().getFileName());
