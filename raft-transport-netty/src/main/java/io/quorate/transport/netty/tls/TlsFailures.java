@@ -91,12 +91,19 @@ final class TlsFailures extends ChannelDuplexHandler {
       connection.noteClosing(Cause.HANG_UP, why);
       return;
     }
-    boolean isOfTls = contains(SSLException.class, cause);
+    boolean isOfTls = contains(SSLException.class, cause) && !isFailedWrite(cause);
     connection.noteClosing(isOfTls ? Cause.CERTIFICATE : Cause.OTHER, why);
     if (!reported && isOfTls) {
       reported = true;
       report.accept(RefusalFrames.of(RefusalReason.UNTRUSTED, why));
     }
+  }
+
+  /** Netty wraps the socket's exception if it cannot write a message of the handshake. */
+  private static boolean isFailedWrite(Throwable failure) {
+    return failure.getClass() == SSLException.class
+        && failure.getCause() instanceof IOException ofSocket
+        && !contains(SSLException.class, ofSocket);
   }
 
   private static boolean contains(Class<? extends Throwable> type, Throwable failure) {
