@@ -2,6 +2,7 @@
 package io.quorate.text;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -10,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The copy of an exception for the log. It has the same stack trace, causes and suppressed
- * exceptions, but printable messages. Each message begins with the type of its original.
+ * exceptions, but printable messages. Each message begins with the type of its original. Of an
+ * overflowed stack, it has only the top.
  */
 final class PrintableFailure extends Exception {
   private static final long serialVersionUID = 1;
@@ -18,9 +20,18 @@ final class PrintableFailure extends Exception {
   /** Bounds the work for an exception that invents a new cause at each call. */
   private static final int MAX_EXCEPTIONS = 100;
 
+  /** Number of frames that the log gets of an overflowed stack, which mostly repeats itself. */
+  private static final int OVERFLOW_FRAMES = 64;
+
   private PrintableFailure(Throwable original, @Nullable Throwable cause) {
     super(Printable.line(describe(original)), cause);
-    setStackTrace(original.getStackTrace());
+    StackTraceElement[] frames = original.getStackTrace();
+    setStackTrace(isTooDeep(original) ? Arrays.copyOf(frames, OVERFLOW_FRAMES) : frames);
+  }
+
+  private static boolean isTooDeep(Throwable failure) {
+    return failure instanceof StackOverflowError
+        && failure.getStackTrace().length > OVERFLOW_FRAMES;
   }
 
   /** Returns the exception itself if it is printable, because log systems group by its type. */
@@ -40,7 +51,7 @@ final class PrintableFailure extends Exception {
     try {
       // Loggers differ in which of these methods they call.
       String texts = failure.toString() + failure.getMessage() + failure.getLocalizedMessage();
-      if (seen.size() > MAX_EXCEPTIONS || !Printable.isPrintable(texts)) {
+      if (seen.size() > MAX_EXCEPTIONS || isTooDeep(failure) || !Printable.isPrintable(texts)) {
         return false;
       }
     } catch (Throwable broken) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.Arrays;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -53,5 +54,21 @@ class PrintableFailureTest {
     public String getMessage() {
       throw new IllegalStateException();
     }
+  }
+
+  @Test
+  void theLogGetsOnlyTheTopOfAnOverflowedStack() {
+    var frames = new StackTraceElement[1024];
+    Arrays.setAll(frames, line -> new StackTraceElement("Deep", "call", "Deep.java", line));
+    Throwable overflow = new StackOverflowError();
+    overflow.setStackTrace(frames);
+    Throwable wrapper = new IllegalStateException(overflow);
+    wrapper.setStackTrace(frames);
+
+    Throwable logged = PrintableFailure.of(wrapper);
+
+    assertThat(logged.getStackTrace()).isEqualTo(frames);
+    assertThat(logged.getCause()).hasToString("java.lang.StackOverflowError");
+    assertThat(logged.getCause().getStackTrace()).isEqualTo(Arrays.copyOf(frames, 64));
   }
 }

@@ -11,6 +11,7 @@ import io.quorate.Entry;
 import io.quorate.OutcomeUnknownException;
 import io.quorate.RaftNode;
 import io.quorate.ReadConsistency;
+import io.quorate.json.format.typed.FormatLog;
 import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.hook.Rules;
@@ -24,6 +25,7 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** A queue of jobs, with one command or query for each usual mistake. */
 class TypedServiceTest {
@@ -244,6 +246,18 @@ class TypedServiceTest {
       assertThat(jobs.query(new Waiting()).join()).containsExactly("a");
       assertThat(cluster.checkStateMachine()).isEmpty();
     });
+  }
+
+  @Test
+  @Timeout(60)
+  void theWarningAboutALostResultIsShort() {
+    var cycle = new IllegalArgumentException("Ring.next" + "->Ring.next".repeat(1000));
+    List<String> lines = List.of();
+    // All tests share the limit of one line a second.
+    while (lines.isEmpty() && !Thread.currentThread().isInterrupted()) {
+      lines = Log.warningsOf(TypedService.class, () -> FormatLog.onLostResult(Cyclic.class, cycle));
+    }
+    assertThat(lines.getFirst()).contains("Ring.next->").hasSizeLessThan(1000);
   }
 
   @Test

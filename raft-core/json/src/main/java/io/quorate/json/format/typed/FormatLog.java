@@ -4,6 +4,7 @@ package io.quorate.json.format.typed;
 import io.quorate.json.TypedService;
 import io.quorate.runtime.hook.LostEvent;
 import io.quorate.text.LogLimit;
+import io.quorate.text.Printable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,11 +25,11 @@ public final class FormatLog {
 
   /** Says why the caller of an applied command gets no result. */
   public static void onLostResult(Class<?> command, Throwable cause) {
-    // The cause names the field, and its stack has a thousand levels for a cycle.
+    // The cause names the field, and for a cycle its message and stack have a thousand levels.
     LOST_RESULTS.log(end -> LOG.warn(
         "{} was applied, but JSON cannot carry its result: {}{}",
         command.getName(),
-        cause.getMessage(),
+        Printable.of(String.valueOf(cause.getMessage())),
         end));
   }
 
@@ -40,8 +41,10 @@ public final class FormatLog {
 
   /** Says why this process has a gap. */
   public static void onUnreadableEvent(Throwable cause) {
-    READERS.log(
-        end -> LOG.warn("this release cannot read an event: {}{}", cause.getMessage(), end));
+    READERS.log(end -> LOG.warn(
+        "this release cannot read an event: {}{}",
+        Printable.of(String.valueOf(cause.getMessage())),
+        end));
   }
 
   /** Says why a mirror is no longer current. Its owner may never look at the future. */
