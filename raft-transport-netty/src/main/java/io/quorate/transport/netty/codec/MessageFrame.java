@@ -18,6 +18,11 @@ import java.util.function.Consumer;
  * would cost more than their content. Not safe for use by several threads.
  */
 public final class MessageFrame implements FrameEncoder.Payload {
+  /**
+   * Number of invalid messages after which a frame is given up, because each costs an exception.
+   */
+  private static final int MAX_INVALID = 16;
+
   private final List<Message> messages = new ArrayList<>();
   private long size;
 
@@ -52,7 +57,7 @@ public final class MessageFrame implements FrameEncoder.Payload {
 
   /**
    * Reads the messages of a frame, in order. An invalid message costs no other one, unless its size
-   * is wrong.
+   * is wrong or many are invalid.
    *
    * @param from server at the other end of the connection
    * @param to this server
@@ -66,7 +71,8 @@ public final class MessageFrame implements FrameEncoder.Payload {
     ByteBuffer in = frame.payloadBuffer();
     // Millions of tiny messages would need far more memory than their frame.
     boolean mayShare = in.remaining() <= Batch.MAX_BYTES;
-    while (in.hasRemaining()) {
+    int invalid = 0;
+    while (in.hasRemaining() && invalid < MAX_INVALID) {
       int bytes = in.remaining() < Integer.BYTES ? -1 : in.getInt();
       if (bytes < 0 || bytes > in.remaining() || (!mayShare && bytes < in.remaining())) {
         onInvalid.accept(new ProtocolException("a message has an impossible size"));
@@ -79,6 +85,7 @@ public final class MessageFrame implements FrameEncoder.Payload {
         message = MessageDecoder.read(encoded, from, to);
       } catch (IllegalArgumentException e) {
         onInvalid.accept(new ProtocolException("invalid message: " + e.getMessage(), e));
+        invalid++;
         continue;
       }
       onMessage.accept(message);

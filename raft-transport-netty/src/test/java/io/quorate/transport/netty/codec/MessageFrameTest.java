@@ -142,6 +142,12 @@ class MessageFrameTest {
   }
 
   @Test
+  void aFrameFullOfInvalidMessagesIsGivenUp() {
+    read(new byte[Batch.MAX_BYTES]);
+    assertThat(invalid).hasSize(16);
+  }
+
+  @Test
   void onlyOneMessageMayFillALargeFrame() {
     Message large = append(LogId.FIRST, 0, Batch.MAX_BYTES);
     read(payload(large));
