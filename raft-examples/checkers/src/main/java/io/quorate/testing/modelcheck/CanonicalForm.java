@@ -59,6 +59,17 @@ final class CanonicalForm {
           List.of("since", "heartbeatDeadline", "quorumDeadline", "quorumCheckedAt")),
       entry("LeadershipTransfer", List.of("deadline", "askedAt")),
       entry("FullDisks", List.of("handOverAt")),
+      // The model has no wait after a restart, so every server is confirmed from its start.
+      entry(
+          "RestartWait",
+          List.of(
+              "confirmedAt",
+              "target",
+              "yieldsUntil",
+              "grants",
+              "refusals",
+              "awaited",
+              "awaitedAt")),
       // No server learns that a process has ended.
       entry("Voting", List.of("heldBack", "askedAt")),
       entry("Election", List.of("askAgainAt", "askedAt")),

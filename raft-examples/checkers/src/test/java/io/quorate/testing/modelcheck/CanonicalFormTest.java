@@ -375,6 +375,9 @@ final class CanonicalFormTest {
         return sample;
       }
     }
+    if (type.isEnum()) {
+      return type.getEnumConstants()[0];
+    }
     if (type.isRecord()) {
       return create(type);
     }
