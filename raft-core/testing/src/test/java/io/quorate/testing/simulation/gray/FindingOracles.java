@@ -87,6 +87,10 @@ final class FindingOracles {
                 "the failures are refusals, for a backlog that was reported lately"));
             continue;
           }
+          if (probe.findings().findAny().isEmpty() && hasJustFoundLeader(episode, probe, server)) {
+            verdict = verdict.and(Verdict.excused("the reported lack of a leader has just ended"));
+            continue;
+          }
           verdict = verdict.and(
               probe.findings().findAny().isPresent()
                   ? Verdict.HELD
@@ -96,6 +100,15 @@ final class FindingOracles {
       }
     }
     return verdict;
+  }
+
+  /** New requests must wait for half of their timeout before a finding can blame anything else. */
+  private static boolean hasJustFoundLeader(Episode episode, Probe last, NodeId server) {
+    return episode.probes().stream()
+        .filter(probe -> probe.at() < last.at() && probe.at() >= last.at() - Episode.TIMEOUT / 2)
+        .flatMap(Probe::findings)
+        .anyMatch(
+            finding -> finding.kind().equals("no-leader") && finding.server().equals(server));
   }
 
   private static boolean hadBacklog(Episode episode, Probe last) {
