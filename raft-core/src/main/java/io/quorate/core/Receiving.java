@@ -70,8 +70,8 @@ record Receiving(
     if (!forks.admits(message)) {
       return;
     }
-    if (message instanceof SeedReport report) {
-      formation.onReport(report);
+    if (message instanceof SeedReport) {
+      route(message); // It belongs to no term.
       return;
     }
     if (state.isForming()) {
@@ -88,18 +88,12 @@ record Receiving(
       return;
     }
     // A pre-vote names a term that nobody has entered yet, so this server does not enter it either.
-    if (message instanceof PreVote request) {
-      if (!waitCheck.shuns(request.from())) {
-        voting.onPreVote(request);
-      }
-      return;
-    }
-    if (message instanceof PreVoteResponse response) {
-      election.onPreVoteResponse(response);
+    if (message instanceof PreVote || message instanceof PreVoteResponse) {
+      route(message);
       return;
     }
     if (message instanceof Removed news) {
-      election.onRemoved(news);
+      election.onRemoved(news); // It counts in any term, and a later one makes the leader unknown.
     }
     if (message instanceof RequestVote && message.term() > state.currentTerm) {
       waitCheck.onCandidate();
@@ -113,7 +107,7 @@ record Receiving(
       state.become(new Follower(null));
     }
     if (message.term() == state.currentTerm) {
-      receiveOfCurrentTerm(message);
+      route(message);
     } else {
       receiveOfEarlierTerm(message);
     }
@@ -124,7 +118,7 @@ record Receiving(
       return;
     }
     if (message.term() == state.currentTerm) {
-      receiveOfCurrentTerm(message);
+      route(message);
     } else if (message.term() == state.currentTerm - 1
         && message instanceof DigestVerdict verdict
         && verdict.named()) {
@@ -153,7 +147,8 @@ record Receiving(
     }
   }
 
-  private void receiveOfCurrentTerm(CoreMessage message) {
+  /** Handles a message whose term is the current one, or does not matter. */
+  private void route(CoreMessage message) {
     switch (message) {
       case AppendEntries request -> {
         appending.onAppendEntries(request);
@@ -184,11 +179,14 @@ record Receiving(
       case Wait wait -> waitCheck.onMessage(wait);
       case Replaced _ -> {} // Its term was all that it had to tell.
       case WakeUp _ -> {} // Every such message ends the quiescence.
-      // These count in any term, and are handled already.
-      case Removed _ -> {}
-      case PreVote _ -> {}
-      case PreVoteResponse _ -> {}
-      case SeedReport _ -> {}
+      case Removed _ -> {} // It was handled before its term.
+      case PreVote request -> {
+        if (!waitCheck.shuns(request.from())) {
+          voting.onPreVote(request);
+        }
+      }
+      case PreVoteResponse response -> election.onPreVoteResponse(response);
+      case SeedReport report -> formation.onReport(report);
     }
   }
 

@@ -252,6 +252,19 @@ class OpenCommandsTest {
   }
 
   @Test
+  @DisplayName("a follower may have acknowledged only its own commands among the released entries")
+  void mayBeAcknowledged() {
+    ForwardedCommands commands = new ForwardedCommands();
+    commands.add(3, 0);
+    commands.add(9, 0);
+    commands.release(6);
+
+    assertThat(commands.mayBeAcknowledgedFrom(3)).isTrue();
+    assertThat(commands.mayBeAcknowledgedFrom(4)).isFalse();
+    assertThat(commands.mayBeAcknowledgedFrom(9)).isFalse();
+  }
+
+  @Test
   @DisplayName("a server on disk needs more than a restart to lose a failed command")
   void adviceForWrongState() {
     assertThat(FailedCommandAdvice.after("", true).text())

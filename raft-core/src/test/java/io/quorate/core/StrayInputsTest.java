@@ -25,6 +25,7 @@ import io.quorate.core.quorum.Quorum;
 import io.quorate.core.quorum.VoteTally;
 import io.quorate.message.types.AppendEntriesResponse;
 import io.quorate.message.types.AppendEntriesResponse.Accepted;
+import io.quorate.message.types.CoreMessage.Call;
 import io.quorate.message.types.FollowerReport;
 import io.quorate.message.types.InstallSnapshot;
 import io.quorate.message.types.InstallSnapshotResponse;
@@ -227,6 +228,10 @@ class StrayInputsTest {
       server.receive(new ReadIndex(LogId.FIRST, B, A, 1, 9, 0));
       assertThat(sent(server.flush()))
           .containsExactly(new ReadIndexResponse(LogId.FIRST, A, B, 1, 9, -1));
+
+      server.receive(new Call(LogId.FIRST, B, A, 1));
+      assertThat(sent(server.flush()))
+          .containsExactly(new ReadIndexResponse(LogId.FIRST, A, B, 1, Call.REQUEST, -1));
     }
 
     @Test
