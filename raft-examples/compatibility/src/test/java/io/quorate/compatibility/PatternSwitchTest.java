@@ -44,7 +44,7 @@ final class PatternSwitchTest {
       "EffectHandler.carryOut",
       "HeartbeatExchange.handle",
       // The first messages, which a server exchanges before it is ready.
-      "Receiving.receiveOfCurrentTerm",
+      "Receiving.route",
       "MessageEncoder.put",
       "MessageRouter.route");
 

@@ -31,6 +31,7 @@ import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -413,7 +414,11 @@ class QuorateCommandsTest {
     addresses.forEach(transport::peer);
     return node.transport(transport.build())
         .dataDirectory(data.resolve(id.value()))
-        .config(Servers.CONFIG.toBuilder().electionTimers(false).build())
+        // One voter is lost for good, and the wait for it would take two minutes.
+        .config(Servers.CONFIG.toBuilder()
+            .electionTimers(false)
+            .restartWait(Duration.ZERO)
+            .build())
         .start();
   }
 
