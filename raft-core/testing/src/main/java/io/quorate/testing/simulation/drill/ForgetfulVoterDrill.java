@@ -102,6 +102,10 @@ final class ForgetfulVoterDrill<C, R, S extends StateMachine<C, R>> {
       cluster.awaitCommit();
     }
     world.network().cut(behind, all());
+    if (!world.settings().timers() && !world.settings().checkQuorum()) {
+      // Nothing else would end the term of a leader that is cut off.
+      behind.forEach(id -> requireNonNull(server(id).incarnation()).node().stepDown());
+    }
     world.runFor(random.nextLong(4 * timeout));
     if (random.nextBoolean()) {
       cluster.moveLeadership();
